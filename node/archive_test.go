@@ -65,7 +65,7 @@ func TestCountyReadsWhatTownshipsFiled(t *testing.T) {
 		return r.Fields["facts"].V
 	}
 	converge(t, time.Minute, county, a)
-	if err := a.Box.Supervise(ctx); err != nil {
+	if err := a.Box.Matters.Supervise(ctx); err != nil {
 		t.Fatal(err)
 	}
 	converge(t, time.Minute, county, a)
@@ -76,7 +76,7 @@ func TestCountyReadsWhatTownshipsFiled(t *testing.T) {
 		t.Fatal(err)
 	}
 	until(t, "what was filed is not found at the county", func() bool {
-		if err := a.Box.Supervise(ctx); err != nil {
+		if err := a.Box.Matters.Supervise(ctx); err != nil {
 			t.Fatal(err)
 		}
 		return len(finds("倒灌")) == 1
@@ -95,7 +95,7 @@ func TestCountyReadsWhatTownshipsFiled(t *testing.T) {
 		Inputs: map[string]any{"reader": "别人"}}); !fixture.RefusedAs(err, "reader: own_name") {
 		t.Errorf("it is read in another's name: %v", err)
 	}
-	mine := county.Box.AccountName(officer.User.String())
+	mine := county.Box.Lookup.AccountName(officer.User.String())
 	reason := service.Input{Note: "研究同类案件", Inputs: map[string]any{"reader": mine}}
 	if _, err := county.Box.Step(ctx, officer, open, "borrow", "", reason); err != nil {
 		t.Fatal(err)
@@ -154,7 +154,7 @@ func TestFaultLargeArchive(t *testing.T) {
 	}
 	until(t, "the county does not find all", func() bool {
 		found, _ := search(county, officer)
-		return a.Box.Supervise(t.Context()) == nil && found == cases
+		return a.Box.Matters.Supervise(t.Context()) == nil && found == cases
 	})
 	var there, home []time.Duration
 	for range 201 {

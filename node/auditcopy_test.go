@@ -56,7 +56,7 @@ func (c copiedAudit) marks(origin string) (objects []string) {
 // mark writes entries so long that three of them need two batches.
 func (c copiedAudit) mark(b *countyBox, objects string) {
 	for _, object := range strings.Fields(objects) {
-		succeed(c.T, b.Box.NoteFor(b.duty.User, audit.Entry{Action: "take_along", Object: object, Result: "ok",
+		succeed(c.T, b.Box.Ledger.AuditUser(b.duty.User, audit.Entry{Action: "take_along", Object: object, Result: "ok",
 			Details: map[string]string{"digest": strings.Repeat("0", 12_000)}}))
 	}
 }
@@ -65,9 +65,10 @@ func (c copiedAudit) arrives(town *countyBox, want string) {
 	c.Helper()
 	until(c.T, "the county lacks "+want, func() bool {
 		town.runJobs(c.T, "audit.copy")
-		return len(c.marks(town.Box.Origin())) >= len(strings.Fields(want)) && strings.HasPrefix(healthLine(town, "audit_copy").Text, "all ")
+		return len(c.marks(town.Box.Ledger.Origin())) >= len(strings.Fields(want)) &&
+			strings.HasPrefix(healthLine(town, "audit_copy").Text, "all ")
 	})
-	if got := strings.Join(c.marks(town.Box.Origin()), " "); got != want {
+	if got := strings.Join(c.marks(town.Box.Ledger.Origin()), " "); got != want {
 		c.Fatalf("the county has %q, want %q", got, want)
 	}
 }
@@ -120,11 +121,11 @@ func TestAuditOutlivesItsBox(t *testing.T) {
 	c := copiedAudit{t, county}
 	federate(t, county, town)
 	code := printed(t, county)
-	until(t, "the box does not give its keys", func() bool { return town.Box.Escrowed() })
+	until(t, "the box does not give its keys", func() bool { return town.Box.Custody.Escrowed() })
 	converge(t, time.Minute, county, town)
 	c.mark(town, "old")
 	c.arrives(town, "old")
-	dead := town.Box.Origin()
+	dead := town.Box.Ledger.Origin()
 	town.stop(t)
 
 	until(t, "the dead box stays", func() bool { return county.County().Retire(t.Context(), townA) == nil })
@@ -138,7 +139,7 @@ func TestAuditOutlivesItsBox(t *testing.T) {
 	until(t, "the new box does not have its seat back", func() bool { return fresh.sits(t, townA) })
 	c.mark(fresh, "new")
 	c.arrives(fresh, "new")
-	if got := c.marks(dead); !slices.Equal(got, []string{"old"}) || !c.of(dead).Gone || c.of(fresh.Box.Origin()).Gone {
+	if got := c.marks(dead); !slices.Equal(got, []string{"old"}) || !c.of(dead).Gone || c.of(fresh.Box.Ledger.Origin()).Gone {
 		t.Errorf("of the dead box the county has %v as %+v", got, c.of(dead))
 	}
 }

@@ -107,14 +107,14 @@ func TestAnAnswerGivenBehindACutReachesTheCountyThatTookOver(t *testing.T) {
 		step(town, clerk, petition, "reply", values{"decision": "refuse", "reply": answer, "basis": "民法典", "replied_on": today}, nil)
 		converge(t, time.Minute, county)
 
-		town.Box.County.Debts.Paying.Lock() // The key stays behind, as if the line failed again.
-		sendKey := sync.OnceFunc(town.Box.County.Debts.Paying.Unlock)
+		town.Box.Ledger.County.Debts.Paying.Lock() // The key stays behind, as if the line failed again.
+		sendKey := sync.OnceFunc(town.Box.Ledger.County.Debts.Paying.Unlock)
 		defer sendKey()
 		town.line.set(false)
 		converge(t, time.Minute, county, town)
-		late := must(county.Box.Record(event))
+		late := must(county.Box.Ledger.Record(event))
 		if bothConvert {
-			late = must(county.Box.Record(petition))
+			late = must(county.Box.Ledger.Record(petition))
 			var refusal *service.InputError
 			if _, err := adopt(petition, late.Late[len(late.Late)-1]); !errors.As(err, &refusal) || refusal.Fields[0].Code != "key_awaited" {
 				t.Fatalf("adopting the answer without its key: %+v", err)
@@ -122,10 +122,10 @@ func TestAnAnswerGivenBehindACutReachesTheCountyThatTookOver(t *testing.T) {
 		}
 		sendKey()
 		for _, l := range late.OpenLate() {
-			until(t, "the key does not come", func() bool { return county.Box.RequireKeys(late.ID, l.Sealed) == nil })
+			until(t, "the key does not come", func() bool { return county.Box.Ledger.RequireKeys(late.ID, l.Sealed) == nil })
 			must(adopt(late.ID, l))
 		}
-		until(t, "the event is not closed", func() bool { return must(county.Box.Record(event)).State == "closed" })
+		until(t, "the event is not closed", func() bool { return must(county.Box.Ledger.Record(event)).State == "closed" })
 		if page, err := county.Box.View(leader, event); err != nil || !strings.Contains(fmt.Sprint(page.Fields["result"].V), answer) {
 			t.Errorf("both convert: %v; the result is %v, %v", bothConvert, page.Fields["result"].V, err)
 		}

@@ -20,7 +20,7 @@ import (
 func TestTownshipArchiveGoesToTheCounty(t *testing.T) {
 	t.Parallel()
 	county, town := newCountyBox(t, countyCode), newCountyBox(t, townA)
-	if free, _, err := county.Box.Disk(); err != nil || free < 5<<30 {
+	if free, _, err := county.Box.Ledger.Disk(); err != nil || free < 5<<30 {
 		t.Skip("a county keeps copies only with 4 GiB to spare:", err)
 	}
 	federate(t, county, town)
@@ -47,7 +47,7 @@ func TestTownshipArchiveGoesToTheCounty(t *testing.T) {
 	arrives := func(name string, whole []byte) {
 		t.Helper()
 		until(t, "the county does not have "+name+" alone", func() bool {
-			err := town.Box.Added.Jobs.RunNow(t.Context(), "backup.copy")
+			err := town.Box.Ledger.Added.Jobs.RunNow(t.Context(), "backup.copy")
 			got, _ := os.ReadFile(filepath.Join(shelf, name))
 			files, _ := os.ReadDir(shelf)
 			return err == nil && bytes.Equal(got, whole) && len(files) == 1
@@ -66,7 +66,7 @@ func TestTownshipArchiveGoesToTheCounty(t *testing.T) {
 	}
 
 	// The county has the first half of it, once as it was sent and once with other bytes.
-	origin := town.Box.OriginHash()
+	origin := town.Box.Ledger.OriginHash()
 	partial := filepath.Join(shelf, hex.EncodeToString(origin[1:])+"-"+name+".partial")
 	for _, half := range [][]byte{whole[:len(whole)/2], bytes.Repeat([]byte("x"), 100)} {
 		if err := errors.Join(os.Remove(filepath.Join(shelf, name)), os.WriteFile(partial, half, 0o600)); err != nil {
@@ -85,7 +85,7 @@ func TestTownshipArchiveGoesToTheCounty(t *testing.T) {
 
 	kept := func() int {
 		t.Helper()
-		err := county.Box.Added.Jobs.RunNow(t.Context(), "backup.expire")
+		err := county.Box.Ledger.Added.Jobs.RunNow(t.Context(), "backup.expire")
 		list, failed := takeRoute(t, county, "listBackupCopies", "")
 		if err := errors.Join(err, failed); err != nil {
 			t.Fatal(err)

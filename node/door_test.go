@@ -52,7 +52,7 @@ func TestTicketGoesOnByOffer(t *testing.T) {
 	if converge(t, time.Minute, county, a); problemOf(hotline(a, "POST", "tickets", ticket)) != "401 bad_key" {
 		t.Error("the county's key opens a township's box")
 	}
-	offered, err := a.Box.Record(id)
+	offered, err := a.Box.Ledger.Record(id)
 	must(err)
 	_, err = a.Box.Step(t.Context(), a.duty, id, "take_over", "",
 		service.Input{Inputs: map[string]any{"offer": domain.OpText(offered.Offer.Op)}})
@@ -111,7 +111,7 @@ func TestRedWaterAfterHandover(t *testing.T) {
 	}
 	gauge("10.2")
 	until(t, "the reading makes no event", func() bool { return len(town.events(t)) == 1 })
-	blue, err := town.Box.Record(town.eventIDs(t)[0])
+	blue, err := town.Box.Ledger.Record(town.eventIDs(t)[0])
 	must(err)
 	offer := service.Input{Inputs: map[string]any{"to": countyCode, "reason": "beyond"}}
 	offered := take(t, town, take(t, town, blue, "accept", service.Input{}), "offer", offer)

@@ -51,13 +51,13 @@ func (p plantedTown) page(label string) api.Record {
 func (p plantedTown) pass(d time.Duration) (erased []string) {
 	p.t.Helper()
 	p.clock.ahead.Add(d.Milliseconds())
-	succeed(p.t, p.Box.Supervise(p.t.Context()))
+	succeed(p.t, p.Box.Matters.Supervise(p.t.Context()))
 	for label, r := range p.planted {
-		if now, err := p.Box.Record(r.ID); err != nil || now.Erased {
+		if now, err := p.Box.Ledger.Record(r.ID); err != nil || now.Erased {
 			succeed(p.t, err)
 			erased = append(erased, label)
 			until(p.t, "the keys stay: "+label, func() bool {
-				succeed(p.t, p.Box.DestroyErased(p.t.Context()))
+				succeed(p.t, p.Box.Matters.DestroyErased(p.t.Context()))
 				return p.page(label).Erasure.State == "done"
 			})
 		}
@@ -98,12 +98,12 @@ func (p plantedTown) auditText() string {
 
 // noteAsBefore writes a reason as c2a23a44 did, under the organisation's key alone.
 func (p plantedTown) noteAsBefore(reason string, details map[string]string) {
-	keys, _ := p.Box.ID.Keys(p.Box.Organisation())
+	keys, _ := p.Box.Ledger.ID.Keys(p.Box.Organisation())
 	plain, err := json.Marshal(object{"reason": reason})
 	succeed(p.t, err)
 	sealed := seal.Seal(seal.Derive(keys.Data, "audit/typed"), plain, []byte("open_picture"))
 	details["sealed"] = fmt.Sprintf("%d:%s", keys.Version, base64.StdEncoding.EncodeToString(sealed))
-	succeed(p.t, second(p.Box.Storage.Audit.Append(audit.Entry{At: time.Now().UnixMilli(), Action: "open_picture", Details: details})))
+	succeed(p.t, second(p.Box.Ledger.Storage.Audit.Append(audit.Entry{At: time.Now().UnixMilli(), Action: "open_picture", Details: details})))
 }
 
 func TestErasureCoversTheComplaint(t *testing.T) {
@@ -122,7 +122,7 @@ func TestErasureCoversTheComplaint(t *testing.T) {
 		p.merge(duplicate, "first")
 	}
 	p.merge("joined", "neighbour's lead")
-	succeed(t, second(intake.Of(town.Box.Matters).Add(t.Context(), town.Box.BoxCallerFor(townA), p.planted["joined"],
+	succeed(t, second(intake.Of(town.Box.Matters).Add(t.Context(), town.Box.Ledger.SystemCaller(townA), p.planted["joined"],
 		intake.Addition{Key: "more", Step: intake.StepSignal, Texts: []string{"我" + plantedName + "又摔了一跤"}})))
 	p.step(p.duty, "first", "file_only", service.Input{})
 	p.step(p.duty, "neighbour's lead", "file_only", service.Input{})
@@ -136,7 +136,7 @@ func TestErasureCoversTheComplaint(t *testing.T) {
 	link := func() map[string]string { return map[string]string{"record": p.planted["second"].ID.String()} }
 	for reason, details := range map[string]map[string]string{"回访" + plantedName: nil, "看她家门口": link(),
 		"核对" + p.planted["joined"].Number: nil, "查看水位": nil} {
-		succeed(t, town.Box.NoteFor(p.duty.User, audit.Entry{Action: "open_picture", Reason: reason, Details: details}))
+		succeed(t, town.Box.Ledger.AuditUser(p.duty.User, audit.Entry{Action: "open_picture", Reason: reason, Details: details}))
 	}
 	p.noteAsBefore("找"+plantedPhone+"的机主", map[string]string{})
 	p.noteAsBefore("看她的院子", link())
@@ -144,7 +144,7 @@ func TestErasureCoversTheComplaint(t *testing.T) {
 	if text := p.auditText(); slices.ContainsFunc(reasons, func(reason string) bool { return !strings.Contains(text, reason) }) {
 		t.Fatalf("before the erasure the auditor reads %s", text)
 	}
-	secrets, err := town.Box.Local.Scan("audit_reasons", nil, 100)
+	secrets, err := town.Box.Ledger.Local.Scan("audit_reasons", nil, 100)
 	succeed(t, err)
 
 	request, granted := p.serve("erase")
@@ -158,7 +158,7 @@ func TestErasureCoversTheComplaint(t *testing.T) {
 		return map[string][]string{"town decrypts": readable(t, town, p.planted), "town's disk": inClear(t, town.dir),
 			"county decrypts": readable(t, county, p.planted), "county's disk": inClear(t, county.dir)}
 	}, map[string][]string{"town decrypts": {request}})
-	if r, err := county.Box.Record(p.planted["second"].ID); err != nil || !r.Erased || r.Parent != p.planted["first"].ID {
+	if r, err := county.Box.Ledger.Record(p.planted["second"].ID); err != nil || !r.Erased || r.Parent != p.planted["first"].ID {
 		t.Errorf("at the county the duplicate is %+v, %v", r, err)
 	}
 	lead, err := json.Marshal(p.page("neighbour's lead"))
@@ -178,7 +178,7 @@ func TestErasureCoversTheComplaint(t *testing.T) {
 	if len(left) != 1 {
 		t.Errorf("the disk has the secrets of %d reasons, want that of the unrelated one", len(left))
 	}
-	succeed(t, second(audit.Verify(filepath.Join(town.dir, "audit"), town.Box.Storage.Audit.Head())))
+	succeed(t, second(audit.Verify(filepath.Join(town.dir, "audit"), town.Box.Ledger.Storage.Audit.Head())))
 	archive, key := archiveOf(t, town)
 	restored := p
 	restored.countyBox = restoreLater(t, town, archive, key, true)
@@ -202,10 +202,10 @@ func TestDuplicateIsErasedOnceTheLevelHasRisen(t *testing.T) {
 	if why := p.page("second").Erasing.Why; !strings.Contains(why, "新一级规则") {
 		t.Errorf("the page says %q", why)
 	}
-	succeed(t, p.Box.RaiseLevel(t.Context(), envelope.Level))
+	succeed(t, p.Box.Matters.RaiseLevel(t.Context(), envelope.Level))
 	p.expectErasedAfter(0, "first", "second")
-	if p.Box.Spoken() != envelope.Level {
-		t.Errorf("the box has written at level %d, so it could join a county that refuses the step", p.Box.Spoken())
+	if p.Box.Ledger.Spoken() != envelope.Level {
+		t.Errorf("the box has written at level %d, so it could join a county that refuses the step", p.Box.Ledger.Spoken())
 	}
 }
 
@@ -240,7 +240,7 @@ func TestRestoreLeavesAnErasuresDatesAlone(t *testing.T) {
 	if why := checked.page("waiting").Erasing.Why; !strings.Contains(why, "再停止一次") {
 		t.Errorf("the page says %q", why)
 	}
-	succeed(t, checked.Box.MarkReviewed())
+	succeed(t, checked.Box.Ledger.MarkReviewed())
 	checked.expectErasedAfter(0, "done", "waiting")
 	unchecked.expectErasedAfter(3*oneDay-time.Hour, "done")
 	unchecked.expectErasedAfter(time.Hour, "done", "waiting")
@@ -266,7 +266,7 @@ func TestRestoredTownshipErasesNothingBeforeItHasCaughtUp(t *testing.T) {
 	p.expectErasedAfter(matter.ErasingWait)
 	p.line.set(false)
 	until(t, "the erasure stays held", func() bool {
-		succeed(t, p.Box.Added.Jobs.RunNow(t.Context(), "erasing.catch_up"))
+		succeed(t, p.Box.Ledger.Added.Jobs.RunNow(t.Context(), "erasing.catch_up"))
 		return len(p.pass(0)) > 0
 	})
 	p.expectErasedAfter(0, "wanted")

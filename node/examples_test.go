@@ -82,11 +82,11 @@ func TestTypicalCaseReachesTheCounty(t *testing.T) {
 	until(t, "a mediator of another township does not read the typical case", func() bool { return reads(other, mine.ID) == "相邻排水" })
 	converge(t, time.Minute, county, a, b)
 	for range 2 { // as the box does every few seconds
-		if err := a.Box.GrantOwed(ctx); err != nil {
+		if err := a.Box.Custody.GrantOwed(ctx); err != nil {
 			t.Fatal(err)
 		}
 	}
-	now, err := a.Box.Record(mine.ID)
+	now, err := a.Box.Ledger.Record(mine.ID)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -128,7 +128,7 @@ func TestTypicalCaseReachesTheCounty(t *testing.T) {
 		t.Fatal(err)
 	}
 	until(t, "the removed box does not know", func() bool { return status(t, b).Removed })
-	until(t, "what is issued still goes to it", func() bool { return !slices.Contains(a.Box.Policy.Load().MemberTenants(), townB) })
+	until(t, "what is issued still goes to it", func() bool { return !slices.Contains(a.Box.Ledger.Policy.Load().MemberTenants(), townB) })
 	if reads(other, later.ID) != "相邻排水" {
 		t.Error("a township that left has lost what it had")
 	}

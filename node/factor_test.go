@@ -60,7 +60,7 @@ func TestSecondFactorWithTheLineCutAndAtAStandIn(t *testing.T) {
 	county, a := newCountyBoxAt(t, countyCode, 2), newCountyBoxAt(t, townA, 2)
 	federate(t, county, a)
 	sheet := printed(t, county)
-	until(t, "the box does not give its keys", func() bool { return a.Box.Escrowed() })
+	until(t, "the box does not give its keys", func() bool { return a.Box.Custody.Escrowed() })
 	converge(t, time.Minute, county, a)
 
 	a.line.set(true)

@@ -34,7 +34,7 @@ func villageRow(code, name string) string { return code + "," + name + ",village
 
 func awaitName(t *testing.T, b *countyBox, code, name string) {
 	t.Helper()
-	until(t, code+" is not called "+name+" at "+b.Box.Organisation(), func() bool { return b.Box.NameOf(code) == name })
+	until(t, code+" is not called "+name+" at "+b.Box.Organisation(), func() bool { return b.Box.Lookup.NameOf(code) == name })
 }
 
 // The county's list adds to a township that joins, and changes one that is inside. A township imports only its own villages.
@@ -44,12 +44,12 @@ func TestDivisionsInACounty(t *testing.T) {
 	t.Parallel()
 	county, town := newCountyBox(t, countyCode), newCountyBox(t, townA)
 	const brought, listed, added, late, neighbours = townA + "001", townA + "201", townA + "202", townA + "203", townB + "201"
-	ownName := town.Box.NameOf(brought)
+	ownName := town.Box.Lookup.NameOf(brought)
 	importRows(t, county, false, villageRow(brought, "旧名村"), villageRow(listed, "先进村"))
 	federate(t, county, town)
 	awaitName(t, town, listed, "先进村")
 	converge(t, time.Minute, county, town)
-	if got := town.Box.NameOf(brought); got != ownName {
+	if got := town.Box.Lookup.NameOf(brought); got != ownName {
 		t.Errorf("joining renamed the township's own village to %s", got)
 	}
 
@@ -80,7 +80,7 @@ func TestDivisionsInACounty(t *testing.T) {
 	importRows(t, county, false, villageRow(late, "杜黄村")) // The township goes through the whole list again.
 	awaitName(t, county, late, "杜黄村")
 	converge(t, time.Minute, county, town)
-	if got := county.Box.NameOf(listed); got != "更正村" {
+	if got := county.Box.Lookup.NameOf(listed); got != "更正村" {
 		t.Errorf("the township's correction became %s", got)
 	}
 	refused(t, "not_listed", second(county.County().Token("330681999", time.Hour)))
@@ -97,7 +97,7 @@ func TestTownshipJoinsWithATokenAlone(t *testing.T) {
 			t.Fatal(err)
 		}
 		federate(t, county)
-		until(t, "the county does not know its seat", func() bool { return county.Box.Policy.Load().Members != nil })
+		until(t, "the county does not know its seat", func() bool { return county.Box.Ledger.Policy.Load().Members != nil })
 		sent := importRows(t, county, false, villageRow(townA+"201", "先进村"))
 		if waits := strings.Contains(strings.Join(sent.Notes, ""), "level 3"); sent.Sent != 1 || waits != (level == 2) {
 			t.Errorf("level %d: %+v", level, sent)
@@ -180,8 +180,8 @@ func TestUpgradedCountyBringsNewHolidaysToItsTownships(t *testing.T) {
 		if years := b.Box.Features.Calendar.CalendarYears().Items; len(years) > 0 {
 			t.Fatalf("before the county's upgrade there are holidays: %+v", years)
 		}
-		asEarlierRelease := b.Box.ID.SetExtra(map[string]string{"holidays_until": ""})
-		if err := errors.Join(asEarlierRelease, b.Box.Added.Jobs.RunNow(t.Context(), "calendar.extend")); err != nil {
+		asEarlierRelease := b.Box.Ledger.ID.SetExtra(map[string]string{"holidays_until": ""})
+		if err := errors.Join(asEarlierRelease, b.Box.Ledger.Added.Jobs.RunNow(t.Context(), "calendar.extend")); err != nil {
 			t.Fatal(err)
 		}
 		converge(t, time.Minute, county, town)

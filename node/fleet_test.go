@@ -124,7 +124,7 @@ func TestSupportBundleHasNoNamesOrSecrets(t *testing.T) {
 		t.Fatal(err)
 	}
 	until(t, "no failing check has the name", func() bool { return strings.Contains(fmt.Sprint(a.Box.FailingChecks()), name) })
-	a.Box.Log.With("who", name).Warn("a planted line", "job", "test.plant", "number", 13912345678, "why", secret,
+	a.Box.Ledger.Log.With("who", name).Warn("a planted line", "job", "test.plant", "number", 13912345678, "why", secret,
 		"err", fmt.Errorf("%s %s %s: %w", name, phone, secret, syscall.ENOSPC))
 
 	for asker, box := range map[*countyBox]string{county: townA, a: ""} {

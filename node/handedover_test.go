@@ -70,7 +70,7 @@ func TestNeighbourHelps(t *testing.T) {
 		t.Fatal(err)
 	}
 	converge(t, time.Minute, county, a, b)
-	now, err := a.Box.Record(r.ID)
+	now, err := a.Box.Ledger.Record(r.ID)
 	if err != nil || len(now.Assists) != 1 || !now.Assists[0].Done {
 		t.Errorf("%+v %v", now.Assists, err)
 	}

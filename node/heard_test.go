@@ -68,7 +68,7 @@ func TestPublicIsHeard(t *testing.T) {
 	until(t, "the window takes no opinion", func() bool { return sent(t, page, opinion) })
 	sent(t, page, opinion) // a bad line sends it twice
 	until(t, "the opinion does not arrive", func() bool {
-		r, err := box.Box.Record(ask.ID)
+		r, err := box.Box.Ledger.Record(ask.ID)
 		ask = r
 		return err == nil && len(r.Appended) == 1
 	})
@@ -96,7 +96,7 @@ func TestPublicIsHeard(t *testing.T) {
 	same := map[string]string{"form": ticketOf(t, page), "act": "same"}
 	until(t, "the window takes nobody who has the same", func() bool { return sent(t, page, same) })
 	until(t, "the second report is a matter of its own", func() bool {
-		r, err := box.Box.Record(event)
+		r, err := box.Box.Ledger.Record(event)
 		return err == nil && len(r.Children) == 1
 	})
 	until(t, "the page does not say how many it concerns", tells("已有 2 人反映"))
@@ -152,7 +152,7 @@ func TestHeardAfterHandover(t *testing.T) {
 		}
 		return len(ids) == 1
 	})
-	r, err := a.Box.Record(id)
+	r, err := a.Box.Ledger.Record(id)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -160,7 +160,7 @@ func TestHeardAfterHandover(t *testing.T) {
 	converge(t, time.Minute, county, a, b)
 	take(t, b, r, "take_over", service.Input{Inputs: map[string]any{"offer": domain.OpText(r.Offer.Op)}})
 	until(t, "the other township does not have it", func() bool {
-		now, err := a.Box.Record(id)
+		now, err := a.Box.Ledger.Record(id)
 		return err == nil && now.Custodian == townB
 	})
 	at := "http://" + w.people + "/receipt"
@@ -176,7 +176,7 @@ func TestHeardAfterHandover(t *testing.T) {
 	more["form"], more["act"], more["text"] = formTicket.FindStringSubmatch(page)[1], "more", "水流进田里了"
 	until(t, "the window takes no addition", func() bool { return sent(t, at, more) })
 	until(t, "what the citizen adds does not reach who has the matter", func() bool {
-		now, err := b.Box.Record(id)
+		now, err := b.Box.Ledger.Record(id)
 		return err == nil && slices.ContainsFunc(now.Appended, func(e domain.Entry) bool { return e.Step == "told_more" })
 	})
 	until(t, "nobody there is told", func() bool {

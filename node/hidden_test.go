@@ -319,7 +319,7 @@ func (c *crowd) isTwin(who service.Caller, of, row api.RecordRow) bool {
 	if err != nil {
 		c.t.Fatal(err)
 	}
-	r, err := assembly.Of(c.node.Box).Record(id)
+	r, err := assembly.Of(c.node.Box).Ledger.Record(id)
 	if err != nil {
 		c.t.Fatal(err)
 	}

@@ -41,7 +41,7 @@ func leave(t *testing.T, county, away, works *countyBox) (reported []*domain.Rec
 
 func place(t *testing.T, b *countyBox) uint64 {
 	t.Helper()
-	p, _, err := b.Box.Digest()
+	p, _, err := b.Box.Ledger.Digest()
 	if err != nil {
 		t.Fatal(err)
 	}

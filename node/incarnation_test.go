@@ -55,7 +55,7 @@ func TestI16ClonedBox(t *testing.T) {
 	records = append(records, double.report(t, "副本之后"))
 	until(t, "the double is not told that the box runs elsewhere", func() bool {
 		s := status(t, double)
-		return s.CutOffSince > 0 && s.WaitsOut > 0 && strings.Contains(s.Problem, "两份") && strings.Contains(double.Box.Line().ZH, "两份")
+		return s.CutOffSince > 0 && s.WaitsOut > 0 && strings.Contains(s.Problem, "两份") && strings.Contains(double.Box.Views.Line().ZH, "两份")
 	})
 	until(t, "the county does not see that the box runs twice", func() bool {
 		return slices.ContainsFunc(
@@ -64,7 +64,7 @@ func TestI16ClonedBox(t *testing.T) {
 		)
 	})
 	until(t, "the box that the county hears is not told that it runs twice", func() bool {
-		return strings.Contains(a.Box.Line().ZH, "两份")
+		return strings.Contains(a.Box.Views.Line().ZH, "两份")
 	})
 	if err := county.knows(records[3]); err == nil {
 		t.Fatal("the county hears both")
@@ -186,11 +186,11 @@ func TestI16RepeatedAfterABackupWasRestored(t *testing.T) {
 	converge(t, time.Minute, county, again)
 	everybodyKnows(t, []*domain.Record{r, since}, county, again)
 	until(t, "the report that was made twice is not one matter", func() bool {
-		now, err := county.Box.Record(second.ID)
+		now, err := county.Box.Ledger.Record(second.ID)
 		return err == nil && now.Parent == first.ID
 	})
 	for _, b := range []*countyBox{county, again} {
-		now, err := b.Box.Record(r.ID)
+		now, err := b.Box.Ledger.Record(r.ID)
 		if err != nil || len(now.Appended) != 1 || len(now.Steps) != 3 || now.State != "resolved" || len(now.Undecided()) > 0 {
 			t.Errorf("%s: %s after %d steps, %d words, undecided %v, %v",
 				b.Box.Organisation(), now.State, len(now.Steps), len(now.Appended), now.Undecided(), err)
@@ -248,7 +248,7 @@ func TestI16VoterFromAnOlderImage(t *testing.T) {
 	everybodyKnows(t, records, county, image, b)
 
 	until(t, "the new name is not in the old one's place", func() bool {
-		place, _, err := county.Box.Digest()
+		place, _, err := county.Box.Ledger.Digest()
 		return err == nil && bytes.Contains(place.Configuration, []byte(image.server(t))) &&
 			!bytes.Contains(place.Configuration, []byte(name))
 	})

@@ -107,7 +107,7 @@ func TestDisplaysComeBackWithAReplacedBox(t *testing.T) {
 	county, town := newCountyBox(t, countyCode), newCountyBox(t, townA)
 	federate(t, county, town)
 	code := printed(t, county)
-	until(t, "the township is not ready", func() bool { return town.Box.Level() >= domain.LevelFacts && town.Box.Escrowed() })
+	until(t, "the township is not ready", func() bool { return town.Box.Level() >= domain.LevelFacts && town.Box.Custody.Escrowed() })
 	hall, err := town.Box.Features.Wall.CreateDisplay(town.duty, api.DisplayInput{Name: "大厅"})
 	succeed(t, err)
 	stolen, err := town.Box.Features.Wall.CreateDisplay(town.duty, api.DisplayInput{Name: "丢了的"})

@@ -38,7 +38,7 @@ func untilStopped(loop func(context.Context)) func(context.Context) error {
 // launch serves the technician's door on l and runs the other jobs, until stop is called. That waits for them and closes l.
 func launch(box *assembly.Box, l net.Listener, door http.Handler, others ...jobs.Job) (stop func() error) {
 	serve := func(ctx context.Context) error { return httpserve.Door(ctx, l, door) }
-	end := box.Added.Jobs.Launch(append(others, jobs.Job{Name: "control.serve", InTrial: true, Run: serve})...)
+	end := box.Ledger.Added.Jobs.Launch(append(others, jobs.Job{Name: "control.serve", InTrial: true, Run: serve})...)
 	return func() error {
 		end()
 		if err := l.Close(); !errors.Is(err, net.ErrClosed) { // It is still open if the job had not begun.

@@ -42,11 +42,11 @@ func TestBoxFinishesJoiningByItself(t *testing.T) {
 	town.stop(t)
 	town.start(t)
 	until(t, "the box does not say that it goes on", func() bool { return strings.Contains(status(t, town).Problem, "自动重试") })
-	if town.Box.CountyCheck().OK || town.Box.Notice().ZH == "" || town.Box.SetupState("en").Join.Done {
+	if town.Box.Views.CountyCheck().OK || town.Box.Views.Notice().ZH == "" || town.Box.SetupState("en").Join.Done {
 		t.Error("the box calls itself well, or joined")
 	}
 	town.line.set(false)
-	until(t, "the box does not join", func() bool { return town.Box.SetupState("en").Join.Done && town.Box.CountyCheck().OK })
+	until(t, "the box does not join", func() bool { return town.Box.SetupState("en").Join.Done && town.Box.Views.CountyCheck().OK })
 	awaitName(t, town, townA, "枫桥镇")
 	if err := town.County().Join(t.Context(), token.Token, "", nil); err != nil {
 		t.Errorf("somebody who repeats the request is told: %v", err)
@@ -70,7 +70,7 @@ func TestRefusedTokenIsNotKept(t *testing.T) {
 	if said := new(policy.CountyError); !errors.As(err, &said) || !strings.Contains(said.Text.ZH, townB+"，本机是 "+townA) {
 		t.Errorf("the refusal does not name both codes: %s", said.Text.ZH)
 	}
-	if check := town.Box.CountyCheck(); !check.OK {
+	if check := town.Box.Views.CountyCheck(); !check.OK {
 		t.Errorf("the box says %q", check.Text.EN)
 	}
 	if err := town.County().Join(t.Context(), own.Token, "", nil); err != nil || town.Box.Level() != 3 {
@@ -97,21 +97,22 @@ func TestJoiningKeepsDetailsThatTheCountyLacks(t *testing.T) {
 	fixture.Found(t, town.Box, fixture.Spec{Organisation: code, Name: "同山"})
 	amend := func(b *countyBox, fields map[string]any) {
 		t.Helper()
-		id := b.Box.Policy.Load().ByCode[code].Record
-		succeed(t, second(b.Box.StepWith(t.Context(), b.Box.BoxCallerFor(countyCode), id, "amend", "", service.Input{Fields: fields}, nil)))
+		id := b.Box.Ledger.Policy.Load().ByCode[code].Record
+		succeed(t, second(b.Box.Matters.StepWith(t.Context(), b.Box.Ledger.SystemCaller(countyCode), id, "amend", "",
+			service.Input{Fields: fields}, nil)))
 	}
 	amend(town, map[string]any{"abbr": "同山", "phone": "0575-87000003", "point": map[string]any{"lng": 120_100_000, "lat": 29_600_000}})
 	importRows(t, county, false, code+",同山镇,township,330681")
 	federate(t, county, town)
 	for _, b := range []*countyBox{county, town} {
 		until(t, "the details are lost", func() bool {
-			o := b.Box.Policy.Load().ByCode[code]
+			o := b.Box.Ledger.Policy.Load().ByCode[code]
 			return o != nil && o.Name == "同山镇" && o.Abbr == "同山" && o.Phone == "0575-87000003" && o.Lng == 120_100_000 && o.Lat == 29_600_000
 		})
 	}
 	amend(county, map[string]any{"abbr": "同", "phone": nil})
-	succeed(t, county.Box.Added.Jobs.RunNow(t.Context(), "divisions.take"))
-	if o := county.Box.Policy.Load().ByCode[code]; o.Abbr != "同" || o.Phone != "" {
+	succeed(t, county.Box.Ledger.Added.Jobs.RunNow(t.Context(), "divisions.take"))
+	if o := county.Box.Ledger.Policy.Load().ByCode[code]; o.Abbr != "同" || o.Phone != "" {
 		t.Errorf("the county's correction became %q and %q", o.Abbr, o.Phone)
 	}
 }

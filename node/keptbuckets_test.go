@@ -60,7 +60,7 @@ func TestRestoreBringsBackPeoplesWorkButNoApproval(t *testing.T) {
 	old.invoke(t, leader, "decideFullExport", export.ID, object{"agree": true}, nil)
 	caches := []string{"sessions", "devices", "pins", "vouched", "job_cursors", "portal_entered", "door_outbox", "box", "undeclared"}
 	for _, bucket := range caches {
-		succeed(t, old.Box.Local.Put(bucket, []byte("planted"), []byte("{}"), time.Time{}))
+		succeed(t, old.Box.Ledger.Local.Put(bucket, []byte("planted"), []byte("{}"), time.Time{}))
 	}
 	archive, key := archiveOf(t, old)
 	old.invoke(t, old.duty, "getFullExportFile", export.ID, nil, nil) // The backup takes nothing from the running box.
@@ -94,7 +94,7 @@ func TestRestoreBringsBackPeoplesWorkButNoApproval(t *testing.T) {
 		b.invoke(t, leader, "decideFullExport", export.ID, object{"agree": true}, nil)
 		b.invoke(t, b.duty, "getFullExportFile", export.ID, nil, nil)
 		for _, bucket := range caches {
-			if _, found, err := b.Box.Local.Get(bucket, []byte("planted")); found || err != nil {
+			if _, found, err := b.Box.Ledger.Local.Get(bucket, []byte("planted")); found || err != nil {
 				t.Errorf("%s: a row of %s came back: %v", way, bucket, err)
 			}
 		}

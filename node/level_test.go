@@ -14,7 +14,7 @@ import (
 // so a box of a county must also have followed the order as far as its own admission.
 func atLevel(level uint16, boxes ...*countyBox) bool {
 	return !slices.ContainsFunc(boxes, func(b *countyBox) bool {
-		return b.Box.Level() != level || b.Box.InCounty() && b.Box.Policy.Load().Members == nil
+		return b.Box.Level() != level || b.Box.Ledger.InCounty() && b.Box.Ledger.Policy.Load().Members == nil
 	})
 }
 
@@ -42,7 +42,7 @@ func TestLevelComesIntoForceInACounty(t *testing.T) {
 		t.Fatal(err)
 	}
 	for _, kind := range []string{"phrase", "data_request"} {
-		if _, _, known := county.Box.Policy.Load().Kind(kind); !known {
+		if _, _, known := county.Box.Ledger.Policy.Load().Kind(kind); !known {
 			t.Errorf("the level is said to be in force, but %s cannot be used yet", kind)
 		}
 	}
@@ -69,7 +69,7 @@ func TestOpenMattersFollowTheCountysLevelAtOnce(t *testing.T) {
 		t.Fatal(err)
 	}
 	until(t, "the open matter stays under its old version", func() bool {
-		r, err := county.Box.Record(open.ID)
+		r, err := county.Box.Ledger.Record(open.ID)
 		return err == nil && r.Definition.Version > open.Definition.Version
 	})
 }

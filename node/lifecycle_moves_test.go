@@ -89,7 +89,7 @@ func (w *lifecycle) acknowledged(marker string, step acknowledgement) {
 
 // matter returns one that the box has, or nil.
 func (w *lifecycle) matter() *domain.Record {
-	r, err := w.box.Box.Record(w.matters[w.random.IntN(len(w.matters))])
+	r, err := w.box.Box.Ledger.Record(w.matters[w.random.IntN(len(w.matters))])
 	if !errors.Is(err, errs.ErrNotFound) {
 		succeed(w.t, err)
 	}
@@ -97,7 +97,9 @@ func (w *lifecycle) matter() *domain.Record {
 }
 
 // staffed reports whether the box has its accounts. A replacement gets them from the county again after every restore.
-func (w *lifecycle) staffed() bool { return w.box.Box.Policy.Load().Accounts[w.box.grid.User] != nil }
+func (w *lifecycle) staffed() bool {
+	return w.box.Box.Ledger.Policy.Load().Accounts[w.box.grid.User] != nil
+}
 
 func (w *lifecycle) report() {
 	marker := w.marker()
@@ -137,7 +139,7 @@ func (w *lifecycle) step() {
 		step, in.Fields, in.Inputs = "reopen", nil, map[string]any{"reason": "relapse"}
 	}
 	_, err := w.box.Box.Step(w.t.Context(), w.box.duty, r.ID, step, domain.OpText(r.LastA), in)
-	if now, _ := w.box.Box.Record(r.ID); errors.As(err, new(*errs.Changed)) || err != nil && now.LastA != r.LastA {
+	if now, _ := w.box.Box.Ledger.Record(r.ID); errors.As(err, new(*errs.Changed)) || err != nil && now.LastA != r.LastA {
 		return // The county has just brought a step back.
 	}
 	succeed(w.t, err)
@@ -146,7 +148,7 @@ func (w *lifecycle) step() {
 
 func (w *lifecycle) instruct() {
 	id, marker := w.matters[w.random.IntN(len(w.matters))], w.marker()
-	if _, err := w.county.Box.Record(id); err == nil {
+	if _, err := w.county.Box.Ledger.Record(id); err == nil {
 		_, err = w.county.Box.Step(w.t.Context(), w.officer, id, "instruct", "", service.Input{Note: marker})
 		succeed(w.t, err)
 		w.written[marker] = acknowledgement{matter: id}
@@ -289,7 +291,7 @@ func (w *lifecycle) replace() {
 		return
 	}
 	w.settle()
-	until(w.t, "the box does not give its keys", w.box.Box.Escrowed)
+	until(w.t, "the box does not give its keys", w.box.Box.Custody.Escrowed)
 	w.settle()
 	w.box = w.successor(w.box, node.Init)
 	until(w.t, "the dead box stays", func() bool { return w.county.County().Retire(w.t.Context(), townA) == nil })

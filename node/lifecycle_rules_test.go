@@ -63,15 +63,15 @@ type shownMatter struct {
 }
 
 func (w *lifecycle) shown(b *countyBox) map[envelope.RecordID]shownMatter {
-	all, p := map[envelope.RecordID]shownMatter{}, b.Box.Policy.Load()
+	all, p := map[envelope.RecordID]shownMatter{}, b.Box.Ledger.Policy.Load()
 	for _, id := range w.matters {
-		r, err := b.Box.Record(id)
+		r, err := b.Box.Ledger.Record(id)
 		if errors.Is(err, errs.ErrNotFound) {
 			continue
 		}
 		succeed(w.t, err)
 		def, _ := p.Definition(r.Definition)
-		deadlines, unknown := b.Box.Deadlines(p, def, r)
+		deadlines, unknown := b.Box.Ledger.Deadlines(p, def, r)
 		raw, err := envelope.Marshal(r)
 		succeed(w.t, errors.Join(unknown, err))
 		all[id] = shownMatter{string(raw), deadlines}
@@ -83,7 +83,7 @@ func (w *lifecycle) shown(b *countyBox) map[envelope.RecordID]shownMatter {
 func (w *lifecycle) figures(b *countyBox) map[string]int64 {
 	counts := map[string]int64{}
 	for _, by := range []string{"s", "d"} {
-		succeed(w.t, b.Box.Store.EachPrefix(records.KeyOf(by, townA, records.KindEvent), func(key []byte, n int64) error {
+		succeed(w.t, b.Box.Ledger.Store.EachPrefix(records.KeyOf(by, townA, records.KindEvent), func(key []byte, n int64) error {
 			counts[string(key)] = n
 			return nil
 		}))
@@ -95,13 +95,13 @@ func (w *lifecycle) figures(b *countyBox) map[string]int64 {
 // photosOnBothBoxes names a photo that one of the boxes lacks.
 func (w *lifecycle) photosOnBothBoxes() error {
 	for marker, step := range w.written {
-		r, err := w.box.Box.Record(step.matter)
+		r, err := w.box.Box.Ledger.Record(step.matter)
 		if err != nil || step.gone {
 			continue
 		}
-		def, _ := w.box.Box.Policy.Load().Definition(r.Definition)
+		def, _ := w.box.Box.Ledger.Policy.Load().Definition(r.Definition)
 		for _, f := range r.Files {
-			if w.box.Box.FileName(def, r, f) == marker+".jpg" && !(w.box.Box.HasFile(f) && w.county.Box.HasFile(f)) {
+			if w.box.Box.Files.Name(def, r, f) == marker+".jpg" && !(w.box.Box.Files.Has(f) && w.county.Box.Files.Has(f)) {
 				return errors.New(marker + " is not on both boxes")
 			}
 		}

@@ -102,7 +102,7 @@ func TestBackupFromBeforeJoiningDoesNotJoinAgain(t *testing.T) {
 		return w.box.County().Join(t.Context(), token.Token, "", nil)
 	}
 	refused(t, "refused_joined_before", join())
-	if w.box.Box.InCounty() {
+	if w.box.Box.Ledger.InCounty() {
 		t.Error("the refused box gave up its life alone")
 	}
 	until(t, "the dead box stays", func() bool { return w.county.County().Retire(t.Context(), townA) == nil })

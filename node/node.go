@@ -117,22 +117,22 @@ func New(o Options) (*Node, error) {
 	}
 	box := assembly.Of(public)
 	if err := restore.DropUpload(o.Dir); err != nil {
-		return nil, errors.Join(err, box.Close())
+		return nil, errors.Join(err, box.Ledger.Close())
 	}
 	if err := control.AfterEarlierRelease(o.Dir, raising.BeginAgain); err != nil {
-		return nil, errors.Join(err, box.Close())
+		return nil, errors.Join(err, box.Ledger.Close())
 	}
 	index, err := search.Open(box.System.Search.IndexDir())
 	if err != nil {
-		return nil, errors.Join(err, box.Close())
+		return nil, errors.Join(err, box.Ledger.Close())
 	}
 	indexing.Connect(box, index)
 	if o.Restart == nil {
-		o.Restart = func(why error) { go box.Leave(why) }
+		o.Restart = func(why error) { go box.Ledger.Leave(why) }
 	}
 	part, err := newCounty(box, o, recent)
 	if err != nil {
-		return nil, errors.Join(err, index.Close(), box.Close())
+		return nil, errors.Join(err, index.Close(), box.Ledger.Close())
 	}
 	connectBackups(box, part.membership, o)
 	web := httpapi.Options{
@@ -152,11 +152,11 @@ func New(o Options) (*Node, error) {
 	}
 	server, err := httpapi.New(web)
 	if err != nil {
-		return nil, errors.Join(err, index.Close(), box.Close())
+		return nil, errors.Join(err, index.Close(), box.Ledger.Close())
 	}
 	l, err := control.Listen(o.Dir)
 	if err != nil {
-		return nil, errors.Join(err, index.Close(), box.Close())
+		return nil, errors.Join(err, index.Close(), box.Ledger.Close())
 	}
 	n := &Node{Box: public, core: box, handler: server.Handler(), index: index, county: part, tls: o.TLS}
 	part.upgrades = upgrades.NewAgent(box, part.membership, n.handler,
@@ -164,7 +164,7 @@ func New(o Options) (*Node, error) {
 	part.Raiser = raising.Connect(box.Ledger, part.membership, part.Governor, part.upgrades.Busy)
 	box.System.Upkeep.ConnectLevelPlan(part.Raiser.LevelPlan)
 	if err := part.membership.Open(); err != nil {
-		return nil, errors.Join(err, l.Close(), index.Close(), box.Close())
+		return nil, errors.Join(err, l.Close(), index.Close(), box.Ledger.Close())
 	}
 	n.stop = launch(box, l, door(box, o.Version, part), n.loops(log)...)
 	return n, nil
@@ -195,7 +195,7 @@ func (n *Node) Serve(ctx context.Context, l net.Listener) error {
 
 // Ping fails if the store does not answer.
 func (n *Node) Ping() error {
-	_, err := n.core.Head()
+	_, err := n.core.Ledger.Head()
 	return err
 }
 

@@ -35,7 +35,7 @@ func Reindex(ctx context.Context, dir string, progress func(percent int)) (err e
 	if err != nil {
 		return err
 	}
-	defer func() { err = errors.Join(err, box.Close()) }()
+	defer func() { err = errors.Join(err, box.Ledger.Close()) }()
 	index, err := search.Open(box.System.Search.IndexDir())
 	if err != nil {
 		return err
@@ -55,8 +55,8 @@ func Door(dir, version string, log *slog.Logger) (closeDoor func() error, err er
 	box.System.Upkeep.ConnectArchivist(backups.New(box, version))
 	l, err := control.Listen(dir)
 	if err != nil {
-		return nil, errors.Join(err, box.Close())
+		return nil, errors.Join(err, box.Ledger.Close())
 	}
 	stop := launch(box, l, door(box, version, nil))
-	return func() error { return errors.Join(stop(), box.Close()) }, nil
+	return func() error { return errors.Join(stop(), box.Ledger.Close()) }, nil
 }

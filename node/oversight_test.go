@@ -100,7 +100,7 @@ func TestMovedSeatSaysWhetherItIsServed(t *testing.T) {
 	if got := troubleOf(t, county, countyCode, "stand_in"); !strings.Contains(got.Text, "枫桥镇") {
 		t.Errorf("the page does not say for whom the county stands in: %+v", got)
 	}
-	if why := moveTo(townA); why != "" || !town.Box.Sits(townA) || troubleOf(t, county, countyCode, "seat").Grave {
+	if why := moveTo(townA); why != "" || !town.Box.Ledger.HoldsSeat(townA) || troubleOf(t, county, countyCode, "seat").Grave {
 		t.Errorf("back at home: %q", why)
 	}
 	town.stop(t)

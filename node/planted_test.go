@@ -142,7 +142,10 @@ func readable(t *testing.T, b *countyBox, planted map[string]*domain.Record) (la
 	for label, r := range planted {
 		names[r.ID] = label
 	}
-	_, more, err := b.Box.Store.EachRecord(envelope.RecordID{}, 100_000, func(r *domain.Record) error { all = append(all, r); return nil })
+	_, more, err := b.Box.Ledger.Store.EachRecord(envelope.RecordID{}, 100_000, func(r *domain.Record) error {
+		all = append(all, r)
+		return nil
+	})
 	if err != nil || more {
 		t.Fatal(err, more)
 	}
@@ -152,7 +155,7 @@ func readable(t *testing.T, b *countyBox, planted map[string]*domain.Record) (la
 			sealed = slices.Concat(sealed, e.Sealed, e.WasSealed)
 		}
 		for _, f := range sealed {
-			text, err := b.Box.Open(r, f)
+			text, err := b.Box.Ledger.Open(r, f)
 			if err != nil && !ledger.Unreadable(err) {
 				t.Fatal(err)
 			}
@@ -304,7 +307,7 @@ func TestPlantedPerson(t *testing.T) {
 	for _, box := range []*countyBox{county, first, second} {
 		box.clock.ahead.Add((matter.ErasingWait + time.Minute).Milliseconds())
 	}
-	succeed(t, errors.Join(first.Box.Supervise(t.Context()), second.Box.Supervise(t.Context())))
+	succeed(t, errors.Join(first.Box.Matters.Supervise(t.Context()), second.Box.Matters.Supervise(t.Context())))
 	a.deliver(eraseA, "portal", "attached", "shared", "corrected", "mentioned", "县内其他设备尚未确认", "posted", "备份")
 	b.deliver(eraseB, "closed", "已于", "仍在办理", "还有其他当事人", "保管期限到")
 	first.line.set(false)

@@ -55,7 +55,7 @@ func (p *sharedPool) must(err error) {
 func (p *sharedPool) until(what string, done func() bool) {
 	p.Helper()
 	until(p.T, what, func() bool {
-		p.must(p.owner.Box.Supervise(p.Context()))
+		p.must(p.owner.Box.Matters.Supervise(p.Context()))
 		return done()
 	})
 }
@@ -186,9 +186,9 @@ func TestMediatorBorrowsAnotherTownshipsFile(t *testing.T) {
 	if looks := p.state(p.owner, p.justice).Loans; len(looks) != 2 || looks[0].Reason != "办同类案件" || looks[0].By == "" {
 		t.Errorf("after two looks the owner sees %+v", looks)
 	}
-	theirs, err := p.other.Box.Record(id)
+	theirs, err := p.other.Box.Ledger.Record(id)
 	p.must(err)
-	if values, err := p.other.Box.PlainValues(theirs, "title", "facts"); err != nil || len(values) > 0 {
+	if values, err := p.other.Box.Lookup.PlainValues(theirs, "title", "facts"); err != nil || len(values) > 0 {
 		t.Errorf("the borrower's box opens the case itself: %v, %v", values, err)
 	}
 	p.other.clock.ahead.Add((31 * 24 * time.Hour).Milliseconds())
@@ -253,7 +253,7 @@ func TestCountySearchNamesNobody(t *testing.T) {
 	if page, err := p.county.Box.View(p.officer, id); err != nil || page.Fields["facts"].V != nil {
 		t.Errorf("the case is open before it is borrowed: %v", err)
 	}
-	mine := p.county.Box.AccountName(p.officer.User.String())
+	mine := p.county.Box.Lookup.AccountName(p.officer.User.String())
 	_, err := p.county.Box.Step(t.Context(), p.officer, id, "borrow", "", service.Input{Note: "评查", Inputs: map[string]any{"reader": mine}})
 	p.must(err)
 	if len(find("骆建国")) != 1 {
@@ -285,7 +285,7 @@ func TestDirectoryIsSharedWhenTheLevelRises(t *testing.T) {
 		t.Errorf("at level 2 a township lists %v", got)
 	}
 	p.must(p.county.County().RaiseLevel(t.Context(), envelope.Level, false))
-	there, here := "曾小试@"+p.other.Box.NameOf(townA), "曾小试@"+p.other.Box.NameOf(townB)
+	there, here := "曾小试@"+p.other.Box.Lookup.NameOf(townA), "曾小试@"+p.other.Box.Lookup.NameOf(townB)
 	p.until("the older entry is not shared", func() bool { return slices.Equal(listed(p.other, p.mediator, "zxs"), []string{here, there}) })
 	if got := listed(p.other, p.mediator, "继承"); !slices.Equal(got, []string{there}) {
 		t.Errorf("by speciality: %v", got)
@@ -298,7 +298,7 @@ func TestDirectoryIsSharedWhenTheLevelRises(t *testing.T) {
 	var proposed registers.ProposalList
 	query := map[string]string{"record": family.ID.String(), "asks": "assigned,former_mediators"}
 	p.must(p.other.Box.Call(t.Context(), p.mediator, "listProposals", query, nil, &proposed))
-	want := "曾小试（" + p.other.Box.NameOf(townA) + "）"
+	want := "曾小试（" + p.other.Box.Lookup.NameOf(townA) + "）"
 	if len(proposed.Items) != 1 || proposed.Items[0].Values["former_mediators"] != want || proposed.Items[0].Values["assigned"] != nil {
 		t.Errorf("proposed %+v", proposed.Items)
 	}
@@ -308,8 +308,8 @@ func TestDirectoryIsSharedWhenTheLevelRises(t *testing.T) {
 	if slices.ContainsFunc(people[stranger:], func(x api.Person) bool { return strings.HasPrefix(x.Organisation, townB) }) {
 		t.Errorf("the own township does not come first: %+v", people)
 	}
-	titled := p.other.Box.RoleName(domain.RoleJusticeOfficer, "zh") + "（" + p.other.Box.NameOf(townA) + "）"
-	if name := p.other.Box.StaffName(p.justice.User); name != titled {
+	titled := p.other.Box.Lookup.RoleName(domain.RoleJusticeOfficer, "zh") + "（" + p.other.Box.Lookup.NameOf(townA) + "）"
+	if name := p.other.Box.Lookup.StaffName(p.justice.User); name != titled {
 		t.Errorf("another township's officer is called %s", name)
 	}
 }

@@ -29,7 +29,7 @@ func succeed(t *testing.T, err error) {
 func (w *publicWindow) emptyOnceBackedUp(t *testing.T, b *countyBox) func() bool {
 	var covered uint64
 	return func() bool {
-		if _, last := b.Box.Said(); last != covered {
+		if _, last := b.Box.Ledger.LastWrite(); last != covered {
 			covered = last
 			b.backUpAndKeep(t)
 		}
@@ -96,7 +96,7 @@ func (b *countyBox) onlyEvent(t *testing.T) *domain.Record {
 
 func (b *countyBox) current(t *testing.T, id envelope.RecordID) *domain.Record {
 	t.Helper()
-	r, err := b.Box.Record(id)
+	r, err := b.Box.Ledger.Record(id)
 	succeed(t, err)
 	return r
 }
@@ -129,7 +129,7 @@ func TestRatingCountsAfterHandover(t *testing.T) {
 	})
 	converge(t, time.Minute, county, town)
 	r = county.current(t, r.ID)
-	values, err := county.Box.PlainValues(r, "rating_text")
+	values, err := county.Box.Lookup.PlainValues(r, "rating_text")
 	if err != nil || values["rating_text"] != "没有解决。水还是黑的" || countSteps(r.Steps, "rate") != 1 {
 		t.Errorf("the remark is %v after %d ratings: %v", values, countSteps(r.Steps, "rate"), err)
 	}
@@ -177,7 +177,7 @@ func TestReportThatOnlyALostBoxHadIsFetchedAgain(t *testing.T) {
 	w.report(t, townA, "桥面塌陷")
 	id := town.onlyEvent(t).ID
 	town.backUpAndKeep(t) // In a county a backup is not enough, because a replacement starts from the county's data.
-	succeed(t, town.Box.Added.Jobs.RunNow(t.Context(), "portal.release"))
+	succeed(t, town.Box.Ledger.Added.Jobs.RunNow(t.Context(), "portal.release"))
 	if town.stop(t); w.empty() {
 		t.Fatal("the portal deleted a report that only one box has")
 	}
@@ -201,7 +201,7 @@ func TestBoxAloneReleasesAfterBackupOrThirtyDays(t *testing.T) {
 	image := box.diskImage(t)
 	w.report(t, townA, "路灯坏了")
 	box.onlyEvent(t)
-	succeed(t, box.Box.Added.Jobs.RunNow(t.Context(), "portal.release"))
+	succeed(t, box.Box.Ledger.Added.Jobs.RunNow(t.Context(), "portal.release"))
 	if box.stop(t); w.empty() {
 		t.Fatal("the portal deleted a report that is in no backup")
 	}
@@ -210,7 +210,7 @@ func TestBoxAloneReleasesAfterBackupOrThirtyDays(t *testing.T) {
 	box.onlyEvent(t)
 	until(t, "the portal keeps a report for ever", func() bool {
 		box.clock.ahead.Add((24 * time.Hour).Milliseconds())
-		succeed(t, box.Box.Added.Jobs.RunNow(t.Context(), "portal.release"))
+		succeed(t, box.Box.Ledger.Added.Jobs.RunNow(t.Context(), "portal.release"))
 		return w.empty()
 	})
 	if days := box.clock.ahead.Load() / (24 * time.Hour).Milliseconds(); days < 30 {

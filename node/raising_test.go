@@ -30,7 +30,7 @@ func upgradedBox(t *testing.T, org string, level uint16) *countyBox {
 	}
 	b.start(t)
 	t.Cleanup(func() { b.stop(t) })
-	if err := b.Box.KeepLevel(level); err != nil {
+	if err := b.Box.Custody.KeepLevel(level); err != nil {
 		t.Fatal(err)
 	}
 	spec := fixture.CountyMember(org)
@@ -43,7 +43,7 @@ func upgradedBox(t *testing.T, org string, level uint16) *countyBox {
 // look runs the job that raises the level.
 func (b *countyBox) look(t *testing.T) {
 	t.Helper()
-	if err := b.Box.Added.Jobs.RunNow(t.Context(), raising.JobName); err != nil {
+	if err := b.Box.Ledger.Added.Jobs.RunNow(t.Context(), raising.JobName); err != nil {
 		t.Fatal(err)
 	}
 }
@@ -107,7 +107,7 @@ func (b *countyBox) expectPlan(t *testing.T, deciding *countyBox, in time.Durati
 		if deciding.look(t); b.planned(t, in, waits...) {
 			return
 		}
-		if now, _ := b.clock.Now(); time.Now().After(end) || !b.Box.InCounty() || atNewestLevel(b) {
+		if now, _ := b.clock.Now(); time.Now().After(end) || !b.Box.Ledger.InCounty() || atNewestLevel(b) {
 			s := status(t, b)
 			t.Fatalf("at %s and level %d the plan is %+v, want in %s with %q", time.UnixMilli(now), s.Level, s.LevelPlan, in, waits)
 		}
@@ -127,7 +127,7 @@ func expectRaise(t *testing.T, deciding *countyBox, others ...*countyBox) {
 
 func (b *countyBox) auditedAs(t *testing.T, action string) (roles []string) {
 	t.Helper()
-	entries, err := b.Box.Storage.Audit.Read(audit.Filter{Action: action, Limit: 10})
+	entries, err := b.Box.Ledger.Storage.Audit.Read(audit.Filter{Action: action, Limit: 10})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -150,7 +150,7 @@ func TestStandaloneBoxRaisesItselfAfterSevenDays(t *testing.T) {
 		b.expectPlan(t, b, time.Hour)
 		runFor(t, time.Hour, b)
 		expectRaise(t, b)
-		if def, _, _ := b.Box.Policy.Load().Kind("event"); def.Level < 4 {
+		if def, _, _ := b.Box.Ledger.Policy.Load().Kind("event"); def.Level < 4 {
 			t.Errorf("from level %d, events stay at level %d", level, def.Level)
 		}
 		if got := b.auditedAs(t, "county_level"); !slices.Equal(got, []string{domain.RoleBox + " ok"}) {
@@ -249,7 +249,7 @@ func TestRestoreLeavesTheDateOfTheRaiseAlone(t *testing.T) {
 	restored.expectPlan(t, restored, 2*oneDay, "restored "+townA)
 	runFor(t, 2*oneDay, restored) // A postponement may have been lost, so the raise waits for the administrator's check.
 	restored.expectPlan(t, restored, 0, "restored "+townA)
-	succeed(t, restored.Box.MarkReviewed())
+	succeed(t, restored.Box.Ledger.MarkReviewed())
 	expectRaise(t, restored)
 }
 
@@ -340,7 +340,7 @@ func TestPostponementOutlivesTheCountysBox(t *testing.T) {
 	county, a := upgradedBox(t, countyCode, 2), upgradedBox(t, townA, 2)
 	federate(t, county, a)
 	code := printed(t, county)
-	until(t, "the county keeps no keys of its own", county.Box.Escrowed)
+	until(t, "the county keeps no keys of its own", county.Box.Custody.Escrowed)
 	county.expectPlan(t, county, 7*oneDay)
 	if _, err := county.County().PostponeLevel(); err != nil {
 		t.Fatal(err)

@@ -141,7 +141,7 @@ func TestAgreedIsCarriedBack(t *testing.T) {
 	}
 	until(t, "the member does not go on", func() bool { return status(t, a).Applied > had })
 	base := func() []byte {
-		_, digest, err := a.Box.Digest()
+		_, digest, err := a.Box.Ledger.Digest()
 		if err != nil {
 			t.Fatal(err)
 		}

@@ -29,7 +29,7 @@ func TestDeadBoxIsReplaced(t *testing.T) {
 	before := a.report(t, "原机上报的")
 	converge(t, time.Minute, county, a)
 	refused(t, "alive", county.County().Retire(ctx, townA))
-	until(t, "the box does not give its keys", func() bool { return a.Box.Escrowed() })
+	until(t, "the box does not give its keys", func() bool { return a.Box.Custody.Escrowed() })
 	converge(t, time.Minute, county, a)
 	a.stop(t)
 
@@ -104,10 +104,10 @@ func TestDeadBoxIsReplaced(t *testing.T) {
 		second(county.Box.SignIn(ctx, domain.RoleSystemAdmin+"@"+townA, "correct-horse-9", service.Origin{Address: "10.0.0.8"})),
 	)
 	admin := service.Caller{Subject: domain.Subject{Grants: []domain.Grant{{Role: domain.RoleSystemAdmin, Organisation: townA}}}}
-	if said := fresh.Box.NoticeFor(admin).EN; !strings.Contains(said, "new-sheet") || fresh.Box.NoticeFor(fresh.duty).EN != "" {
+	if said := fresh.Box.Views.NoticeFor(admin).EN; !strings.Contains(said, "new-sheet") || fresh.Box.Views.NoticeFor(fresh.duty).EN != "" {
 		t.Errorf("the new box does not ask for its emergency sheet: %q", said)
 	}
-	if _, err := fresh.Box.NewSheet(ctx); err != nil || fresh.Box.NoticeFor(admin).EN != "" {
+	if _, err := fresh.Box.NewSheet(ctx); err != nil || fresh.Box.Views.NoticeFor(admin).EN != "" {
 		t.Errorf("after the new sheet, %v", err)
 	}
 	after := fresh.report(t, "新机上报的")
@@ -134,7 +134,7 @@ func TestDeadBoxIsReplaced(t *testing.T) {
 	// The old box was not dead. It says on every page that another took its
 	// place, and one command brings its work to that one.
 	a.start(t)
-	until(t, "the old box says nothing", func() bool { return strings.Contains(a.Box.Notice().ZH, "可能已有新机接替") })
+	until(t, "the old box says nothing", func() bool { return strings.Contains(a.Box.Views.Notice().ZH, "可能已有新机接替") })
 	late := a.report(t, "旧机写下的")
 	if token, err = county.County().Token(townA, time.Hour); err != nil {
 		t.Fatal(err)
@@ -144,8 +144,8 @@ func TestDeadBoxIsReplaced(t *testing.T) {
 	if !fresh.sits(t, townA) || a.sits(t, townA) {
 		t.Error("the old box took the seat")
 	}
-	if said := a.Box.Notice().ZH; !strings.Contains(said, "已改用另一台机器") || fresh.Box.Notice().ZH != "" {
-		t.Errorf("%q, %q", said, fresh.Box.Notice().ZH)
+	if said := a.Box.Views.Notice().ZH; !strings.Contains(said, "已改用另一台机器") || fresh.Box.Views.Notice().ZH != "" {
+		t.Errorf("%q, %q", said, fresh.Box.Views.Notice().ZH)
 	}
 	until(t, "nobody at the new box is asked about the old one's work", func() bool {
 		list, err := fresh.Box.Features.Conflicts.Decisions(fresh.duty)
@@ -176,7 +176,7 @@ func TestRecoveredCountyTakesNewBoxes(t *testing.T) {
 	federate(t, county, a, b)
 	code := printed(t, county)
 	converge(t, time.Minute, county, a, b)
-	until(t, "the county keeps no keys of its own", county.Box.Escrowed)
+	until(t, "the county keeps no keys of its own", county.Box.Custody.Escrowed)
 	converge(t, time.Minute, county, a, b)
 	county.stop(t)
 	until(t, "it is not recovered", func() bool { return second(a.County().Recover(ctx, code, true)) == nil })

@@ -109,7 +109,8 @@ func TestRestoredBoxSaysWhatIsMissing(t *testing.T) {
 		return err == nil && slices.ContainsFunc(all.Items, func(a api.Alarm) bool { return strings.Contains(a.Title, hour) })
 	}
 	until(t, "no alarm names the hour", rings)
-	if notice, line := b.Box.NoticeFor(b.grid).EN, healthLine(b, "restored"); !strings.Contains(notice, hour) || line.OK || line.Text == "" {
+	if notice, line := b.Box.Views.NoticeFor(b.grid).EN, healthLine(b, "restored"); !strings.Contains(notice, hour) || line.OK ||
+		line.Text == "" {
 		t.Errorf("notice %q, health %+v", notice, line)
 	}
 	review := func() upkeep.RestoreReview {
@@ -131,7 +132,7 @@ func TestRestoredBoxSaysWhatIsMissing(t *testing.T) {
 	if _, err := takeRoute(t, b, "finishRestoreReview", ""); err != nil {
 		t.Fatal(err)
 	}
-	if review().Open || rings() || b.Box.NoticeFor(b.grid).EN != "" || healthLine(b, "restored").Name != "" {
+	if review().Open || rings() || b.Box.Views.NoticeFor(b.grid).EN != "" || healthLine(b, "restored").Name != "" {
 		t.Error("the review is finished, and something still says so")
 	}
 }
@@ -157,7 +158,7 @@ func TestTrialCopyContactsNobody(t *testing.T) {
 	if r := trial.report(t, "练习"); r.Number == "" || status(t, trial).Joined {
 		t.Errorf("number %q, joined %v", r.Number, status(t, trial).Joined)
 	}
-	if !strings.Contains(trial.Box.NoticeFor(service.Caller{}).EN, "trial copy") || !trial.Box.System.Upkeep.Describe("en").Trial {
+	if !strings.Contains(trial.Box.Views.NoticeFor(service.Caller{}).EN, "trial copy") || !trial.Box.System.Upkeep.Describe("en").Trial {
 		t.Error("its pages do not say that it is a trial copy")
 	}
 	for _, name := range []string{"search.follow", "erasing.destroy", "wall.figures", "answers.owed", "legalaid.grant", "mediation.checks"} {

@@ -122,7 +122,7 @@ func TestScansAreSearched(t *testing.T) {
 		t.Errorf("%q of %d pages, marked at %v, found on %v, %d audit entries; %v", page.Name, page.Pages, page.Outlines, page.Found,
 			opened()-before, err)
 	}
-	sealed, err := os.ReadFile(box.TextPath(f.Hash) + ".scan")
+	sealed, err := os.ReadFile(box.Files.TextPath(f.Hash) + ".scan")
 	if err != nil || bytes.Contains(sealed, []byte("南宫")) {
 		t.Errorf("the text lies open on the disk, or not at all: %v", err)
 	}
@@ -192,9 +192,9 @@ func attachAsRead(t *testing.T, b *countyBox, c service.Caller, id envelope.Reco
 	}
 	f := attachScan(t, b.Box, c, id, "协议.png", icon.Bytes())
 	until(t, "the owner does not look at it", func() bool { return scanProgress(t, b.Box, c).Done == 1 })
-	r, err := b.Box.Record(id)
+	r, err := b.Box.Ledger.Record(id)
 	if err == nil {
-		err = b.Box.KeepReading(r, f, madeUp(1, text))
+		err = b.Box.Files.KeepReading(r, f, madeUp(1, text))
 	}
 	if err != nil {
 		t.Fatal(err)
@@ -220,8 +220,8 @@ func TestReadingGoesOn(t *testing.T) {
 		t.Fatal(err)
 	}
 	f := attachScan(t, whole.Of(idle), w.people["duty"], r.ID, "协议.pdf", file) // No job notices it, as under an earlier release.
-	if r, err = assembly.Of(idle).Record(r.ID); err == nil {
-		err = errors.Join(assembly.Of(idle).KeepReading(r, f, madeUp(2, "早先读过")), idle.Close())
+	if r, err = assembly.Of(idle).Ledger.Record(r.ID); err == nil {
+		err = errors.Join(assembly.Of(idle).Files.KeepReading(r, f, madeUp(2, "早先读过")), idle.Close())
 	}
 	if err == nil {
 		w.node, err = node.New(node.Options{Dir: w.dir, Clock: &w.clock})
@@ -231,7 +231,7 @@ func TestReadingGoesOn(t *testing.T) {
 	}
 	until(t, "the reading does not end", func() bool { return scanProgress(t, whole.Of(w.node.Box), w.people["duty"]).Done == 1 })
 	until(t, "the second page is not added to the first", func() bool { return finds("早先读过 握手言和") })
-	if err := os.Truncate(assembly.Of(w.node.Box).TextPath(f.Hash)+".scan", 100); err != nil {
+	if err := os.Truncate(assembly.Of(w.node.Box).Files.TextPath(f.Hash)+".scan", 100); err != nil {
 		t.Fatal(err)
 	}
 	until(t, "a damaged text is not read again", func() bool { return finds("握手言和") && !finds("早先读过") })
@@ -247,7 +247,7 @@ func TestTheTextOfAScanTravels(t *testing.T) {
 	converge(t, time.Minute, county, a, b)
 	r := take(t, a, a.report(t, "带扫描件移交"), "accept", service.Input{})
 	r, f := attachAsRead(t, a, a.duty, r.ID, "由南宫小雨见证")
-	if _, err := a.Box.LendReading(b.Box.ID.Origin(), files.Attachment(r, f)); !errors.Is(err, os.ErrNotExist) {
+	if _, err := a.Box.Files.LendReading(b.Box.Ledger.ID.Origin(), files.Attachment(r, f)); !errors.Is(err, os.ErrNotExist) {
 		t.Errorf("a box that has nothing to do with the matter is answered %v", err)
 	}
 	r = take(t, a, r, "offer", service.Input{Inputs: map[string]any{"to": townB, "reason": "place"}})

@@ -185,10 +185,10 @@ func (b *countyBox) tries(t *testing.T) int {
 func (b *countyBox) runJobs(t *testing.T, names ...string) {
 	t.Helper()
 	for _, name := range names {
-		if err := b.Box.Settled(t.Context()); err != nil {
+		if err := b.Box.Ledger.Sync(t.Context()); err != nil {
 			t.Fatal(err)
 		}
-		if err := b.Box.Added.Jobs.RunNow(t.Context(), name); err != nil {
+		if err := b.Box.Ledger.Added.Jobs.RunNow(t.Context(), name); err != nil {
 			t.Fatal(err)
 		}
 	}
@@ -210,7 +210,7 @@ func TestRestoredBoxSendsNothingTwice(t *testing.T) {
 		t.Fatal(err)
 	}
 
-	if err := b.Box.RaiseLevel(t.Context(), domain.LevelFacts); err != nil {
+	if err := b.Box.Matters.RaiseLevel(t.Context(), domain.LevelFacts); err != nil {
 		t.Fatal(err)
 	}
 	b.runJobs(t, "facts.outbox", "facts.receipts")
@@ -312,7 +312,7 @@ func TestRestoredBoxHearsTheCountyBeforeItSends(t *testing.T) {
 
 	b.clock.ahead.Add((2 * time.Minute).Milliseconds())
 	restore()
-	if err := b.Box.ID.SetExtra(map[string]string{"restored": ""}); err != nil { // Like an old disk image, it now skips no numbers.
+	if err := b.Box.Ledger.ID.SetExtra(map[string]string{"restored": ""}); err != nil { // Like an old disk image, it now skips no numbers.
 		t.Fatal(err)
 	}
 	b.register(t, "恢复之后")
@@ -325,7 +325,7 @@ func TestRestoredBoxHearsTheCountyBeforeItSends(t *testing.T) {
 	until(t, "the new number does not go out", func() bool { return platform.count("恢复之后") == 2 })
 	converge(t, time.Minute, county, b)
 	for _, box := range []*countyBox{county, b} {
-		until(t, "a gate stays closed", func() bool { return !strings.Contains(box.Box.ID.Extra(ledger.ExtraSendGate), "held_after") })
+		until(t, "a gate stays closed", func() bool { return !strings.Contains(box.Box.Ledger.ID.Extra(ledger.ExtraSendGate), "held_after") })
 	}
 	b.runJobs(t, "callouts.advance", "callouts.send")
 	if s := b.outbox(t, system); s.Held != 0 || platform.count("备份之") != 2 || gateway.count("") != 1 {
@@ -340,7 +340,7 @@ func TestStandInSendsNothingTwice(t *testing.T) {
 	system := b.connectPlatform(t, "platform", platform.URL)
 	federate(t, county, b)
 	code := printed(t, county)
-	until(t, "the box is not ready", func() bool { return atNewestLevel(b) && b.Box.Escrowed() })
+	until(t, "the box is not ready", func() bool { return atNewestLevel(b) && b.Box.Custody.Escrowed() })
 	b.register(t, "已送出")
 	until(t, "it does not go out", func() bool { return b.outbox(t, system).Waiting == 0 })
 	platform.down.Store(true)

@@ -125,7 +125,7 @@ func TestWindowByStick(t *testing.T) {
 func (b *countyBox) acceptAll(t *testing.T) {
 	t.Helper()
 	for _, id := range b.eventIDs(t) {
-		r, err := b.Box.Record(id)
+		r, err := b.Box.Ledger.Record(id)
 		if err != nil {
 			t.Fatal(err)
 		}

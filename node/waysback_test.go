@@ -109,7 +109,7 @@ func TestCountyWithoutRecoveryCode(t *testing.T) {
 	if w := admin.do("POST", "/county/code", struct{}{}, &code); len(code.Sheets) != 3 || w.Header().Get("Cache-Control") != "no-store" {
 		t.Fatalf("%d %v %s", w.Code, w.Header(), w.Body)
 	}
-	until(t, "nobody is told whose keys are missing", func() bool { return county.warns(t, county.Box.NameOf(townA)) })
+	until(t, "nobody is told whose keys are missing", func() bool { return county.warns(t, county.Box.Lookup.NameOf(townA)) })
 	a.start(t)
 	until(t, "the red line stays", func() bool { return len(status(t, county).RecoveryProblems)+len(status(t, a).RecoveryProblems) == 0 })
 
@@ -137,7 +137,7 @@ func TestSheetsArePrintedAfterALoss(t *testing.T) {
 		t.Fatalf("%d %s", w.Code, w.Body)
 	}
 	comeIn(t, county, a)
-	until(t, "the box does not give its keys", func() bool { return a.Box.Escrowed() })
+	until(t, "the box does not give its keys", func() bool { return a.Box.Custody.Escrowed() })
 	converge(t, time.Minute, county, a)
 	a.stop(t)
 	if !county.warns(t, "county code") {
@@ -230,7 +230,7 @@ func TestGuestsDoNotGovernTheHost(t *testing.T) {
 	}
 	federate(t, county, a)
 	code := printed(t, county)
-	until(t, "the box does not give its keys", func() bool { return a.Box.Escrowed() })
+	until(t, "the box does not give its keys", func() bool { return a.Box.Custody.Escrowed() })
 	converge(t, time.Minute, county, a)
 	a.stop(t)
 	county.failed = make(chan error, 1)

@@ -31,7 +31,7 @@ func (n *Node) WindowAddress() (string, error) { return n.core.Features.Citizens
 
 // ConnectWindow pairs the box with the window that gave the invitation.
 func (n *Node) ConnectWindow(ctx context.Context, invitation string) error {
-	return n.core.Features.Citizens.ConnectWindow(ctx, n.core.Technician(), invitation)
+	return n.core.Features.Citizens.ConnectWindow(ctx, n.core.Matters.Technician(), invitation)
 }
 
 // WindowExchange is what went over a stick.

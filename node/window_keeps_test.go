@@ -62,7 +62,7 @@ func TestErasingReachesPortal(t *testing.T) {
 	w, box := connectedWindow(t)
 	receipt := w.report(t, townA, "我有糖尿病，想申请救助")
 	until(t, "the report does not arrive", func() bool { return len(box.events(t)) == 1 })
-	r, err := box.Box.Record(box.eventIDs(t)[0])
+	r, err := box.Box.Ledger.Record(box.eventIDs(t)[0])
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -116,7 +116,7 @@ func TestErasingWaitsForTheFormerPublisher(t *testing.T) {
 	until(t, "a box does not go by the new rules", func() bool { return atNewestLevel(a, b) })
 	receipt := w.report(t, townA, "我有糖尿病，想申请救助")
 	until(t, "the report does not arrive", func() bool { return len(a.events(t)) == 1 })
-	r, err := a.Box.Record(a.eventIDs(t)[0])
+	r, err := a.Box.Ledger.Record(a.eventIDs(t)[0])
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -125,11 +125,11 @@ func TestErasingWaitsForTheFormerPublisher(t *testing.T) {
 		return strings.Contains(page, "糖尿病")
 	}
 	left := func() string {
-		erased, err := b.Box.Record(r.ID)
+		erased, err := b.Box.Ledger.Record(r.ID)
 		if err != nil {
 			t.Fatal(err)
 		}
-		texts, err := b.Box.CopiesOutside(erased)
+		texts, err := b.Box.Matters.CopiesOutside(erased)
 		if err != nil {
 			t.Fatal(err)
 		}

@@ -291,7 +291,7 @@ func TestMergedAndAdded(t *testing.T) {
 			if err != nil {
 				t.Fatal(err)
 			}
-			if records[row.Title], err = box.Box.Record(id); err != nil {
+			if records[row.Title], err = box.Box.Ledger.Record(id); err != nil {
 				t.Fatal(err)
 			}
 		})
@@ -307,7 +307,7 @@ func TestMergedAndAdded(t *testing.T) {
 	}
 	until(t, "the receipt does not tell of the merger", reads(second, "一并处理"))
 	until(t, "a merged matter is said to be further than its lead", reads(second, `aria-current="step">单位已收到`))
-	kept, err := box.Box.Record(kept.ID)
+	kept, err := box.Box.Ledger.Record(kept.ID)
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -33,7 +33,7 @@ func Open(o Options) (*Box, error) {
 }
 
 // SetupNeeded reports whether the box still has to be founded.
-func (b Box) SetupNeeded() bool { return b.core.SetupNeeded() }
+func (b Box) SetupNeeded() bool { return b.core.Ledger.SetupNeeded() }
 
 // SetupCode returns the code that Found asks for.
 func (b Box) SetupCode() string { return b.core.SetupCode() }
@@ -66,7 +66,7 @@ func (b Box) CallerByName(username string) (Caller, bool) {
 }
 
 // Technician returns the caller that stands for root at the box's own terminal.
-func (b Box) Technician() Caller { return b.core.Technician() }
+func (b Box) Technician() Caller { return b.core.Matters.Technician() }
 
 // SignIn checks a password and opens a session. It refuses a person who has a second factor.
 func (b Box) SignIn(ctx context.Context, username, password string, from Origin) (*Session, error) {
@@ -119,27 +119,29 @@ func (b Box) Unlock(c Caller, id envelope.RecordID) error { return b.core.System
 
 // Create records a new matter of a kind. An empty step means the kind's first creating step.
 func (b Box) Create(ctx context.Context, c Caller, kind, step string, in Input) (*domain.Record, error) {
-	return b.core.Create(ctx, c, kind, step, in)
+	return b.core.Matters.Create(ctx, c, kind, step, in)
 }
 
 // Step takes a step on a record, of which the caller saw the version seen. It returns a [*Changed] if a step that conflicts was
 // taken since.
 func (b Box) Step(ctx context.Context, c Caller, id envelope.RecordID, step, seen string, in Input) (*domain.Record, error) {
-	return b.core.Step(ctx, c, id, step, seen, in)
+	return b.core.Matters.Step(ctx, c, id, step, seen, in)
 }
 
 // Undo takes back the caller's own step, the newest on the record, of which seen is the version. Asking again changes nothing.
 func (b Box) Undo(ctx context.Context, c Caller, id envelope.RecordID, seen string) error {
-	return b.core.Undo(ctx, c, id, seen)
+	return b.core.Matters.Undo(ctx, c, id, seen)
 }
 
 // Attach seals an upload into blobs/ and adds it to the record. The file is durable before the operation is.
 func (b Box) Attach(ctx context.Context, c Caller, id envelope.RecordID, u Upload) (*domain.Record, error) {
-	return b.core.Attach(ctx, c, id, u)
+	return b.core.Matters.Attach(ctx, c, id, u)
 }
 
 // View returns one record as the caller may see it.
-func (b Box) View(c Caller, id envelope.RecordID) (api.Record, error) { return b.core.View(c, id) }
+func (b Box) View(c Caller, id envelope.RecordID) (api.Record, error) {
+	return b.core.Views.Page(c, id)
+}
 
 // List returns a page of matters as the rows of a list.
 func (b Box) List(ctx context.Context, c Caller, q Query) (api.RecordPage, error) {
@@ -148,18 +150,18 @@ func (b Box) List(ctx context.Context, c Caller, q Query) (api.RecordPage, error
 
 // Records returns a page of the records that match the query and that the caller may see.
 func (b Box) Records(ctx context.Context, c Caller, q Query) (Page, error) {
-	return b.core.Records(ctx, c, q)
+	return b.core.Views.Query(ctx, c, q)
 }
 
 // Reveal gives the full value of a masked field to the case team. The reading is on disk before the value is answered.
 func (b Box) Reveal(c Caller, id envelope.RecordID, path, reason, address string) (api.Revealed, error) {
-	return b.core.Reveal(c, id, path, reason, address)
+	return b.core.Views.Reveal(c, id, path, reason, address)
 }
 
 // OpenFile gives the content of a record's attachment as it was attached, and its name. Reading is logged before the first byte
 // leaves.
 func (b Box) OpenFile(c Caller, id envelope.RecordID, hash envelope.Hash) (domain.File, string, io.ReadCloser, error) {
-	return b.core.OpenFile(c, id, hash)
+	return b.core.Files.OpenFile(c, id, hash)
 }
 
 // Search finds records by their text. Totals and facets count only what the caller may read.
@@ -177,12 +179,12 @@ func (b Box) Similar(ctx context.Context, c Caller, kind string, fields map[stri
 func (b Box) Catalogue() (api.Catalogue, error) { return b.core.Features.MasterData.Catalogue() }
 
 // Subscribe follows the box's changes. The caller must call the returned function when done.
-func (b Box) Subscribe() (<-chan []Event, func()) { return b.core.Subscribe() }
+func (b Box) Subscribe() (<-chan []Event, func()) { return b.core.Ledger.Subscribe() }
 
 // EventsAfter lists changes after n, at most limit, for a stream that resumes. ok is false when n lies in the future: another
 // store.
 func (b Box) EventsAfter(n uint64, limit int) (events []Event, ok bool, err error) {
-	return b.core.EventsAfter(n, limit)
+	return b.core.Ledger.EventsAfter(n, limit)
 }
 
 // Workbench returns what the caller must do now: their queue, new matters, required reading, who is on duty, and alarms.
@@ -194,7 +196,7 @@ func (b Box) Workbench(ctx context.Context, c Caller) (api.Workbench, error) {
 func (b Box) Duty(c Caller) (api.DutyNow, error) { return b.core.Features.Duty.Duty(c) }
 
 // Alarms lists the open alarms: all of them for the desk, and those about the box for administrators.
-func (b Box) Alarms(c Caller) (api.AlarmList, error) { return b.core.Alarms(c) }
+func (b Box) Alarms(c Caller) (api.AlarmList, error) { return b.core.Views.Alarms(c) }
 
 // Overview gives the figures of an organisation and of each place below it, as the wall counts them; "" is the box's own.
 func (b Box) Overview(c Caller, of string) (api.Overview, error) {
@@ -252,13 +254,13 @@ func (b Box) ExportWithAccusations(ctx context.Context, id, reason string) (Tabl
 }
 
 // Organisation returns the code of the organisation that owns the box, or "" before setup.
-func (b Box) Organisation() string { return b.core.Organisation() }
+func (b Box) Organisation() string { return b.core.Ledger.Organisation() }
 
 // Dir returns the data directory.
 func (b Box) Dir() string { return b.core.System.Upkeep.Dir() }
 
 // Level returns the rules level in force.
-func (b Box) Level() uint16 { return b.core.Level() }
+func (b Box) Level() uint16 { return b.core.Ledger.Level() }
 
 // Health reports the state of the box, its disk and its background work in a language, "zh" or "en".
 func (b Box) Health(lang string) (api.Health, error) { return b.core.Health(lang) }
@@ -269,7 +271,7 @@ func (b Box) Check(ctx context.Context, o CheckOptions) (CheckReport, error) {
 }
 
 // Close stops the box, writes every acknowledged change to the store and closes the files.
-func (b Box) Close() error { return b.core.Close() }
+func (b Box) Close() error { return b.core.Ledger.Close() }
 
 // Call takes a route of a feature by its operationId in the OpenAPI document. params are those of the path and the query.
 // in and out are as their JSON would be, and may be nil.

@@ -31,22 +31,23 @@ type App struct {
 	Log         *slog.Logger
 }
 
-// New returns the services of a core.
-func New(core *view.Views) *App {
+// New returns the services of a core. Each embeds small interfaces, which list what features may call of one part.
+func New(views *view.Views) *App {
+	ledger, lookup, matters := views.Ledger, views.Lookup, views.Matters
 	return &App{
-		Node:        Node{core},
-		Directory:   Directory{core},
-		Records:     Records{core},
-		Commands:    Commands{core},
-		Intake:      intake.Of(core.Matters),
-		Files:       Files{core},
-		Search:      Search{core: core},
-		Replication: Replication{core},
-		Views:       Views{core},
-		Audit:       Audit{core},
-		Sessions:    Sessions{core},
-		KV:          &core.KV,
-		Dial:        core.Dialer(),
-		Log:         core.Log,
+		Node:        Node{ledger, views, views},
+		Directory:   Directory{lookup, matters, views},
+		Records:     Records{ledger, lookup, matters, views, views},
+		Commands:    Commands{ledger, matters, views},
+		Intake:      intake.Of(matters),
+		Files:       Files{views.Files, matters, views},
+		Search:      Search{searchFromViews: views},
+		Replication: Replication{views.Custody, views},
+		Views:       Views{views, views},
+		Audit:       Audit{ledger, views, views},
+		Sessions:    Sessions{views},
+		KV:          &ledger.KV,
+		Dial:        ledger.Dialer(),
+		Log:         ledger.Log,
 	}
 }

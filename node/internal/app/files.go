@@ -9,61 +9,59 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/core/files"
 	"github.com/fengqiao/fengqiao/node/internal/core/policy"
 	"github.com/fengqiao/fengqiao/node/internal/core/view"
+	"github.com/fengqiao/fengqiao/node/internal/lib/scan"
 )
 
 // Files stores and reads attachments.
-type Files struct{ core *view.Views }
-
-// Attach adds a file to a record.
-func (f Files) Attach(ctx context.Context, c policy.Caller, id envelope.RecordID, upload files.Upload) (*domain.Record, error) {
-	return f.core.Attach(ctx, c, id, upload)
+type Files struct {
+	filesFromFiles
+	filesFromMatters
+	core *view.Views
 }
 
-// AttachJSON adds a value to a record as a JSON file, and returns the hash to keep in a field.
-func (f Files) AttachJSON(ctx context.Context, c policy.Caller, id envelope.RecordID, name string, value any) (string, error) {
-	return f.core.AttachFixed(ctx, c, id, name, value)
+type filesFromFiles interface {
+	// Download opens a file for a caller, with the check of rights and the audit entry.
+	Download(c policy.Caller, id envelope.RecordID, hash envelope.Hash, original bool) (files.Download, error)
+	// Open decrypts a file without a check of rights.
+	Open(p *policy.Policy, r *domain.Record, file domain.File) (io.ReadCloser, error)
+	// Has reports whether a file is stored at this box.
+	Has(file domain.File) bool
+	// Name returns the name under which a file was uploaded.
+	Name(def *domain.Definition, r *domain.Record, file domain.File) string
+	// TempDir returns a directory for temporary files on the data disk.
+	TempDir() string
+	// Find returns a record and one of its files, without a check of rights.
+	Find(id envelope.RecordID, hash envelope.Hash) (*domain.Record, domain.File, error)
+	// EachRecord visits the records that have files.
+	EachRecord(ctx context.Context, visit func(envelope.RecordID) error) error
+	// Reading returns what a machine has read of a scan so far, without a check of rights.
+	Reading(r *domain.Record, file domain.File) (scan.Reading, error)
+	// KeepReading stores what has been read of a file.
+	KeepReading(r *domain.Record, file domain.File, reading scan.Reading) error
+	// Summary is Reading without the places of the characters.
+	Summary(r *domain.Record, file domain.File) (scan.Summary, error)
+	// Unfinished returns the reading that is under way, even if there is an older finished one.
+	Unfinished(r *domain.Record, file domain.File) (scan.Reading, error)
+	// IsRead reports whether a file has a finished reading.
+	IsRead(file envelope.Hash) bool
+	// FormerText returns the text that a release up to 35a668dc extracted.
+	FormerText(r *domain.Record, file domain.File) (string, error)
+	// FetchReading asks another box for its finished reading, and keeps it.
+	FetchReading(ctx context.Context, box envelope.Hash, r *domain.Record, file domain.File) error
 }
 
-// ReadJSON decodes the file whose hash stands in a field.
-func (f Files) ReadJSON(r *domain.Record, field string, into any) error {
-	return f.core.ReadFixed(r, field, into)
-}
-
-// Read returns the content of a file that AttachJSON stored.
-func (f Files) Read(r *domain.Record, hash string) ([]byte, error) { return f.core.Fixed(r, hash) }
-
-// Download opens a file for a caller, with the check of rights and the audit entry.
-func (f Files) Download(c policy.Caller, id envelope.RecordID, hash envelope.Hash, original bool) (files.Download, error) {
-	return f.core.Download(c, id, hash, original)
-}
-
-// Open decrypts a file without a check of rights.
-func (f Files) Open(p *policy.Policy, r *domain.Record, file domain.File) (io.ReadCloser, error) {
-	return f.core.OpenBlob(p, r, file)
-}
-
-// Has reports whether a file is stored at this box.
-func (f Files) Has(file domain.File) bool { return f.core.HasFile(file) }
-
-// Name returns the name under which a file was uploaded.
-func (f Files) Name(def *domain.Definition, r *domain.Record, file domain.File) string {
-	return f.core.FileName(def, r, file)
-}
-
-// TempDir returns a directory for temporary files on the data disk.
-func (f Files) TempDir() string { return f.core.Spool() }
-
-// Find returns a record and one of its files, without a check of rights.
-func (f Files) Find(id envelope.RecordID, hash envelope.Hash) (*domain.Record, domain.File, error) {
-	return f.core.FileOn(id, hash)
-}
-
-// EachRecord visits the records that have files.
-func (f Files) EachRecord(ctx context.Context, visit func(envelope.RecordID) error) error {
-	return f.core.EachFile(ctx, visit)
+type filesFromMatters interface {
+	// Attach adds a file to a record.
+	Attach(ctx context.Context, c policy.Caller, id envelope.RecordID, upload files.Upload) (*domain.Record, error)
+	// AttachJSON adds a value to a record as a JSON file, and returns the hash to keep in a field.
+	AttachJSON(ctx context.Context, c policy.Caller, id envelope.RecordID, name string, value any) (string, error)
+	// ReadJSON decodes the file whose hash stands in a field.
+	ReadJSON(r *domain.Record, field string, into any) error
+	// ReadAttached returns the content of a file that AttachJSON stored.
+	ReadAttached(r *domain.Record, hash string) ([]byte, error)
 }
 
 // Holders returns the boxes that should keep a file.
 func (f Files) Holders(r *domain.Record, file domain.File) []envelope.Hash {
-	return f.core.ReplicaSet(f.core.Policy.Load(), r, file)
+	return f.core.Files.ReplicaSet(f.core.Ledger.Policy.Load(), r, file)
 }

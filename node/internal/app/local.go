@@ -12,35 +12,37 @@ import (
 )
 
 // Audit writes the audit log.
-type Audit struct{ core *view.Views }
-
-// Log writes an entry about what a user did.
-func (a Audit) Log(user envelope.RecordID, entry audit.Entry) error {
-	return a.core.NoteFor(user, entry)
+type Audit struct {
+	auditFromLedger
+	auditFromViews
+	core *view.Views
 }
 
-// LogSystem writes an entry that names its actor itself.
-func (a Audit) LogSystem(entry audit.Entry) error { return a.core.Note(entry) }
+type auditFromLedger interface {
+	// AuditUser writes an entry about what a user did.
+	AuditUser(user envelope.RecordID, entry audit.Entry) error
+	// AuditSystem writes an entry that names its actor itself.
+	AuditSystem(entry audit.Entry) error
+}
+
+type auditFromViews interface {
+	// Audited makes a route write an entry for each file that it gives out. The paper needs a title in upkeep's ownPapers.
+	Audited(paper string, r route.Route) route.Route
+	// Openings returns, by record ID, who opened a running emergency between two times.
+	Openings(ctx context.Context, from, to int64) (map[string][]view.Opening, error)
+}
 
 // Search writes the entry about what somebody typed to find the records of a type.
 func (a Audit) Search(c policy.Caller, kind, typed string) error {
-	return view.NoteSearch(a.core.Viewer(c), kind, typed)
+	return view.NoteSearch(a.core.For(c), kind, typed)
 }
-
-// Export makes a route write an entry for each file that it gives out. The paper needs a title in upkeep's ownPapers.
-func (a Audit) Export(paper string, r route.Route) route.Route { return a.core.Audited(paper, r) }
 
 // Each visits the whole log of this box, the oldest entry first.
 func (a Audit) Each(ctx context.Context, visit func(audit.Entry)) error {
-	return a.core.Storage.Audit.Each(ctx, audit.Filter{}, func(e audit.Entry) error {
+	return a.core.Ledger.Storage.Audit.Each(ctx, audit.Filter{}, func(e audit.Entry) error {
 		visit(e)
 		return nil
 	})
-}
-
-// Openings returns, by record ID, who opened a running emergency between two times.
-func (a Audit) Openings(ctx context.Context, from, to int64) (map[string][]view.Opening, error) {
-	return a.core.Openings(ctx, from, to)
 }
 
 // Sessions tells where people are signed in, and signs them out.

@@ -9,24 +9,19 @@ import (
 
 // ChangeDeadlines runs a write that changes how deadlines are counted. If it succeeds, every due time is derived again in the background.
 func (c Commands) ChangeDeadlines(write func() error) error {
-	c.core.Flow.Deriving.Lock()
+	c.core.Ledger.Flow.Deriving.Lock()
 	if err := write(); err != nil {
-		c.core.Flow.Deriving.Unlock()
+		c.core.Ledger.Flow.Deriving.Unlock()
 		return err
 	}
-	c.core.Rederive() // It releases the lock.
+	c.core.Lookup.Rederive() // It releases the lock.
 	return nil
 }
 
 // Repeats reports whether the caller's idempotency key has written a record already. A key that wrote another one is refused.
 func (c Commands) Repeats(caller policy.Caller, id envelope.RecordID) (bool, error) {
-	r, err := c.core.Did(caller, func(r *domain.Record) bool { return r.ID == id })
+	r, err := c.core.Ledger.Did(caller, func(r *domain.Record) bool { return r.ID == id })
 	return r != nil, err
-}
-
-// OrganisationID returns the ID that the record of an organisation has, or will get.
-func (d Directory) OrganisationID(code string) (envelope.RecordID, error) {
-	return d.core.OrganisationID(code)
 }
 
 // CatalogueSources returns the functions with which features add to the catalogue.

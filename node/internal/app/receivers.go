@@ -1,6 +1,8 @@
 package app
 
-import "github.com/fengqiao/fengqiao/node/internal/core/view"
+import (
+	"github.com/fengqiao/fengqiao/node/internal/core/view"
+)
 
 // Receivers declares to whom a feature gives a tenant's personal data, for the register of processing.
 func (r *Registry) Receivers(list func(tenant string) ([]view.Receiver, error)) {

@@ -46,17 +46,17 @@ func (r *Registry) Routes(routes ...route.Route) {
 // Index adds a versioned index.
 func (r *Registry) Index(index ledger.Lists) {
 	core := r.open()
-	core.Added.Lists = append(core.Added.Lists, index)
+	core.Ledger.Added.Lists = append(core.Ledger.Added.Lists, index)
 }
 
 // Job adds background jobs.
 func (r *Registry) Job(list ...jobs.Job) {
-	r.open().Added.Jobs.Add(list...)
+	r.open().Ledger.Added.Jobs.Add(list...)
 }
 
 // Consumer adds consumers of the change feed. Unlike OnCommit, they miss nothing after a crash.
 func (r *Registry) Consumer(list ...jobs.Consumer) {
-	r.open().Added.Jobs.AddConsumer(list...)
+	r.open().Ledger.Added.Jobs.AddConsumer(list...)
 }
 
 // Facts declares a set of facts, which survive a restore. The name is stored and must never change; legacy may be nil.
@@ -74,67 +74,67 @@ func (r *Registry) CountyWide(def countywide.Definition) *countywide.Setting {
 // Health adds lines to the health of the box.
 func (r *Registry) Health(check func() []health.Check) {
 	core := r.open()
-	core.Added.Health = append(core.Added.Health, check)
+	core.Ledger.Added.Health = append(core.Ledger.Added.Health, check)
 }
 
 // OnOpen runs when the box opens, before the journal is read.
 func (r *Registry) OnOpen(load func() error) {
 	core := r.open()
-	core.Added.Loads = append(core.Added.Loads, load)
+	core.Ledger.Added.Loads = append(core.Ledger.Added.Loads, load)
 }
 
 // OnCommit runs when the store has committed changed records. It must not block, and a crash skips it:
 // use it to wake a job or clear a cache, never to queue work.
 func (r *Registry) OnCommit(committed func([]store.Row)) {
 	core := r.open()
-	core.Added.Carried = append(core.Added.Carried, func(l *ledger.Load) { committed(l.Batch.Rows) })
+	core.Ledger.Added.Carried = append(core.Ledger.Added.Carried, func(l *ledger.Load) { committed(l.Batch.Rows) })
 }
 
 // OnErase runs when the keys of an erased record are destroyed.
 func (r *Registry) OnErase(forget func(envelope.RecordID) error) {
 	core := r.open()
-	core.Added.Erasing = append(core.Added.Erasing, forget)
+	core.Ledger.Added.Erasing = append(core.Ledger.Added.Erasing, forget)
 }
 
 // OnErasePeople says whom an erasure is for. The reasons in the audit that name them are erased with the records.
 func (r *Registry) OnErasePeople(people func(erased map[envelope.RecordID]bool) (names func(text string) bool, err error)) {
 	core := r.open()
-	core.ErasedPeople = append(core.ErasedPeople, people)
+	core.Matters.ErasedPeople = append(core.Matters.ErasedPeople, people)
 }
 
 // OnDeadlineCheck runs for each tenant of the box whenever the core checks deadlines.
 func (r *Registry) OnDeadlineCheck(run func(ctx context.Context, tenant string, now int64) error) {
-	hooks := &r.open().StepHooks
+	hooks := &r.open().Matters.StepHooks
 	hooks.Due = append(hooks.Due, run)
 }
 
 // OnArrival runs whenever the core has processed what came from other boxes.
 func (r *Registry) OnArrival(run func(context.Context) error) {
-	hooks := &r.open().StepHooks
+	hooks := &r.open().Matters.StepHooks
 	hooks.Arrived = append(hooks.Arrived, run)
 }
 
 // StepHook adds a hook to every step.
 func (r *Registry) StepHook(hook StepHook) {
-	hooks := &r.open().StepHooks
+	hooks := &r.open().Matters.StepHooks
 	hooks.Steps = append(hooks.Steps, hook)
 }
 
 // Answers sets the hook that decides what each step tells outsiders.
-func (r *Registry) Answers(hook matter.AnswerHook) { r.open().StepHooks.Answer = hook }
+func (r *Registry) Answers(hook matter.AnswerHook) { r.open().Matters.StepHooks.Answer = hook }
 
 // Codes accepts further codes in a code table.
 func (r *Registry) Codes(table string, accepts func(def *domain.Definition, code string) (bool, error)) {
-	r.open().StepHooks.Codes[table] = accepts
+	r.open().Matters.StepHooks.Codes[table] = accepts
 }
 
 // AlarmRule has the core end and repeat the alarms of one reason.
 func (r *Registry) AlarmRule(reason string, rule matter.AlarmRule) {
-	r.open().StepHooks.Alarms[reason] = rule
+	r.open().Matters.StepHooks.Alarms[reason] = rule
 }
 
 // Roster provides the shift on duty, which reads held matters, and the person who is called after the desk.
 func (r *Registry) Roster(current func(tenant string) (*domain.Record, error), second func(*view.Viewer) (*api.User, error)) {
 	core := r.open()
-	core.StepHooks.CurrentShift, core.ViewHooks.SecondOnCall = current, second
+	core.Matters.StepHooks.CurrentShift, core.ViewHooks.SecondOnCall = current, second
 }

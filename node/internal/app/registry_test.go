@@ -9,7 +9,7 @@ import (
 
 func emptyBox() (*App, *Registry) {
 	core := &view.Views{ViewHooks: view.Hooks{Slots: map[any]any{}, Kinds: map[string]view.KindRules{}}}
-	return &App{Views: Views{core}}, NewRegistry(core)
+	return &App{Views: Views{core: core}}, NewRegistry(core)
 }
 
 func TestEachBoxFillsItsOwnSlots(t *testing.T) {

@@ -10,9 +10,6 @@ func (r *Registry) Revivable(kind view.Revivable) {
 	hooks.Revivable = append(hooks.Revivable, kind)
 }
 
-// AccessUnconfirmed reports whether the box was restored, and does not know yet what was revoked after its backup.
-func (n Node) AccessUnconfirmed() bool { return n.core.AccessUnconfirmed() }
-
 // ConfirmAccessFromCounty ends that state if caughtUp says that the box has what its county knows.
 func (n Node) ConfirmAccessFromCounty(caughtUp func() bool) error {
 	if !n.core.CountyCanConfirm() || !caughtUp() {
@@ -20,6 +17,3 @@ func (n Node) ConfirmAccessFromCounty(caughtUp func() bool) error {
 	}
 	return n.core.Confirm(func(c *view.Confirmation) { c.CaughtUp = true })
 }
-
-// IsTrial reports whether the box is a trial copy.
-func (n Node) IsTrial() bool { return n.core.IsTrial() }

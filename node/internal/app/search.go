@@ -13,25 +13,21 @@ import (
 
 // Search finds the records that a caller may see, by conditions or by words.
 type Search struct {
-	core *view.Views
+	searchFromViews
 	// Words checks what somebody typed, enters it in the audit log, and begins a search of the full-text index.
 	Words func(c policy.Caller, typed string) (WordSearch, error)
 }
 
-// Each visits what a query selects, until visit returns false or mostRead records have been read. It reports whether it reached the end.
-func (s Search) Each(
-	ctx context.Context, c policy.Caller, q view.Query, mostRead int, visit func(lookup.Found) (bool, error),
-) (complete bool, err error) {
-	return s.core.Each(ctx, c, q, mostRead, visit)
+type searchFromViews interface {
+	// Each visits what a query selects, until visit returns false or mostRead records have been read. It reports whether it reached the end.
+	Each(
+		ctx context.Context, c policy.Caller, q view.Query, mostRead int, visit func(lookup.Found) (bool, error),
+	) (complete bool, err error)
+	// Find returns a record as Each would visit it, which may be as a withheld row.
+	Find(c policy.Caller, q view.Query, id envelope.RecordID) (lookup.Found, bool, error)
+	// Matches reports whether a record that was found by words meets a query's conditions, apart from its queue and Due.
+	Matches(q view.Query, f lookup.Found) bool
 }
-
-// One returns a record as Each would visit it, which may be as a withheld row.
-func (s Search) One(c policy.Caller, q view.Query, id envelope.RecordID) (lookup.Found, bool, error) {
-	return s.core.Find(c, q, id)
-}
-
-// Matches reports whether a record that was found by words meets a query's conditions, apart from its queue and Due.
-func (s Search) Matches(q view.Query, f lookup.Found) bool { return s.core.Matches(q, f) }
 
 // WordSearch is one person's search for some words. It lasts for one request.
 type WordSearch interface {

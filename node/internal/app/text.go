@@ -35,7 +35,7 @@ var Display = Destination{declared: true}
 
 // Copies declares a place to which the feature carries text of matters, and how a copy there is linked to its matter.
 func (r *Registry) Copies(c matter.Copy) Destination {
-	r.core.DeclareCopy(c)
+	r.core.Matters.DeclareCopy(c)
 	return Destination{declared: len(c.Kinds) > 0 || c.Outside != nil}
 }
 
@@ -57,20 +57,20 @@ func (r Records) Inspect(record *domain.Record) Text { return r.asBox(record) }
 
 // Entry is for records that hold no complaint, such as settings, registers and notices. It refuses casework.
 func (r Records) Entry(record *domain.Record) Text {
-	if r.core.Policy.Load().IsCasework(record.Definition.ID) {
+	if r.core.Ledger.Policy.Load().IsCasework(record.Definition.ID) {
 		return Text{err: errCasework}
 	}
 	return r.asBox(record)
 }
 
 func (r Records) asBox(record *domain.Record) Text {
-	return Text{record: record, open: r.core.Viewer(r.core.BoxCallerFor(record.Custodian)).Open}
+	return Text{record: record, open: r.core.For(r.core.Ledger.SystemCaller(record.Custodian)).Open}
 }
 
 // Watch is for a feature that keeps a record's text in memory. The function that it returns reports whether that text is outdated,
 // because a matter from which it was taken has been restricted, opened again or erased. Call Watch before reading the text.
 func (r Records) Watch(record *domain.Record) (outdated func() bool, err error) {
-	_, excerpts, err := r.core.ExcerptsOf(record)
+	_, excerpts, err := r.core.Matters.ExcerptsOf(record)
 	if err != nil {
 		return nil, err
 	}
@@ -78,8 +78,8 @@ func (r Records) Watch(record *domain.Record) (outdated func() bool, err error) 
 	states := func() (all []state) {
 		for _, excerpt := range excerpts {
 			var s state
-			if origin, err := r.Get(excerpt.From); err == nil { // Reading the text again reports a failure.
-				def, known := r.core.Policy.Load().Definition(origin.Definition)
+			if origin, err := r.Record(excerpt.From); err == nil { // Reading the text again reports a failure.
+				def, known := r.core.Ledger.Policy.Load().Definition(origin.Definition)
 				s = state{true, known && domain.Restricted(def, origin), origin.Erased}
 			}
 			all = append(all, s)

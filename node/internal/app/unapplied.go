@@ -16,24 +16,24 @@ import (
 // EachUnapplied visits the steps without effect that other boxes took on this box's records of one type, and on which
 // nobody has decided. A failure stops no other record.
 func (r Records) EachUnapplied(kind string, visit func(*domain.Record, ledger.Unapplied) error) (failed error) {
-	for _, id := range r.core.County.Undecided.List() {
+	for _, id := range r.core.Ledger.County.Undecided.List() {
 		failed = errors.Join(failed, r.eachUnappliedOn(id, kind, visit))
 	}
 	return failed
 }
 
 func (r Records) eachUnappliedOn(id envelope.RecordID, kind string, visit func(*domain.Record, ledger.Unapplied) error) error {
-	record, err := r.Get(id)
+	record, err := r.Record(id)
 	if errors.Is(err, errs.ErrNotFound) { // Its creation was refused.
 		return nil
 	} else if err != nil || record.Definition.ID != kind {
 		return err
 	}
-	shadow, err := r.core.Shadow(id)
+	shadow, err := r.core.Ledger.Shadow(id)
 	if err != nil {
 		return err
 	}
-	steps, _, err := r.core.UnappliedOn(r.core.Policy.Load(), record, shadow)
+	steps, _, err := r.core.UnappliedOn(r.core.Ledger.Policy.Load(), record, shadow)
 	for i := 0; err == nil && i < len(steps); i++ {
 		err = visit(record, steps[i])
 	}
@@ -43,7 +43,7 @@ func (r Records) eachUnappliedOn(id envelope.RecordID, kind string, visit func(*
 // WithoutEffect returns the steps on a record that came late or lost a conflict, decided or not. A step may be listed twice.
 func (r Records) WithoutEffect(record *domain.Record) ([]domain.LateStep, error) {
 	steps := slices.Clone(record.Late)
-	shadow, err := r.core.Shadow(record.ID)
+	shadow, err := r.core.Ledger.Shadow(record.ID)
 	if err != nil || shadow == nil {
 		return steps, err
 	}
@@ -71,7 +71,7 @@ func (r Records) EachConflict(v *view.Viewer, visit func(f lookup.Found, theirs,
 		} else if err != nil {
 			return err
 		}
-		shadow, err := r.core.Shadow(id)
+		shadow, err := r.core.Ledger.Shadow(id)
 		if err != nil {
 			return err
 		}
@@ -88,5 +88,5 @@ func (r Records) EachConflict(v *view.Viewer, visit func(f lookup.Found, theirs,
 
 // CanAdopt reports whether a late step would be accepted if the viewer adopted it.
 func (c Commands) CanAdopt(v *view.Viewer, f lookup.Found, late domain.LateStep) bool {
-	return c.core.CanAdopt(v.Policy, v.Caller, f.Def, f.Record, late)
+	return c.core.Matters.CanAdopt(v.Policy, v.Caller, f.Def, f.Record, late)
 }

@@ -11,27 +11,24 @@ import (
 )
 
 // Views shows records as one person may see them.
-type Views struct{ core *view.Views }
-
-// For returns a viewer for one request of a caller.
-func (v Views) For(c policy.Caller) *view.Viewer { return v.core.Viewer(c) }
-
-// Record returns the page of a record, and audits that it was opened.
-func (v Views) Record(c policy.Caller, id envelope.RecordID) (api.Record, error) {
-	return v.core.View(c, id)
+type Views struct {
+	viewsFromViews
+	core *view.Views
 }
 
-// Alarms returns the open alarms of a caller.
-func (v Views) Alarms(c policy.Caller) (api.AlarmList, error) { return v.core.Alarms(c) }
-
-// Recent returns what came to a caller in the last hour and is not among the records shown.
-func (v Views) Recent(c policy.Caller, shown []lookup.Found) ([]lookup.Found, error) {
-	return v.core.Lately(c, shown)
-}
-
-// MarkDelivered records that a dispatched matter reached its addressee's screen, or was read there.
-func (v Views) MarkDelivered(c policy.Caller, def *domain.Definition, r *domain.Record, read bool) error {
-	return v.core.NoteShown(c, def, r, read)
+type viewsFromViews interface {
+	// Erasures returns the requests for erasure of which a caller may know.
+	Erasures(c policy.Caller) (api.ErasingList, error)
+	// For returns a viewer for one request of a caller.
+	For(c policy.Caller) *view.Viewer
+	// Page returns the page of a record, and audits that it was opened.
+	Page(c policy.Caller, id envelope.RecordID) (api.Record, error)
+	// Alarms returns the open alarms of a caller.
+	Alarms(c policy.Caller) (api.AlarmList, error)
+	// Recent returns what came to a caller in the last hour and is not among the records shown.
+	Recent(c policy.Caller, shown []lookup.Found) ([]lookup.Found, error)
+	// MarkDelivered records that a dispatched matter reached its addressee's screen, or was read there.
+	MarkDelivered(c policy.Caller, def *domain.Definition, r *domain.Record, read bool) error
 }
 
 // Gauges returns the latest readings of a tenant's water and rain sensors.

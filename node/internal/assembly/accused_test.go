@@ -33,7 +33,7 @@ func (b *testBox) accuse(who, kind string, against any, more map[string]any) (*d
 	if against != nil {
 		fields[domain.FieldAccused] = against
 	}
-	return b.Create(context.Background(), b.people[who], kind, "", matter.Input{Fields: fields})
+	return b.Matters.Create(context.Background(), b.people[who], kind, "", matter.Input{Fields: fields})
 }
 
 // TestAccusationGoesToNobodyAccused: who knows of one once it is taken down.
@@ -96,7 +96,7 @@ func TestNobodyIsNamedBeforeTheAccused(t *testing.T) {
 		if c.step != "amend" {
 			in.Inputs = nil
 		}
-		_, err := b.Step(context.Background(), b.people["petition"], r.ID, c.step, "", in)
+		_, err := b.Matters.Step(context.Background(), b.people["petition"], r.ID, c.step, "", in)
 		if c.refused != fixture.RefusedAs(err, "assigned: not_asked") || !c.refused && err != nil {
 			t.Errorf("%s: %v", c.step, err)
 		}
@@ -122,14 +122,14 @@ func TestNobodyHandsAnAccusationToTheAccused(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if _, err = b.Step(ctx, b.people["petition"], petition.ID, "register", "", matter.Input{}); err != nil {
+	if _, err = b.Matters.Step(ctx, b.people["petition"], petition.ID, "register", "", matter.Input{}); err != nil {
 		t.Fatal(err)
 	}
 	event, err := b.accuse("duty", "event", against, nil)
 	if err != nil {
 		t.Fatal(err)
 	}
-	if event, err = b.Step(ctx, b.people["duty"], event.ID, "accept", "", matter.Input{}); err != nil {
+	if event, err = b.Matters.Step(ctx, b.people["duty"], event.ID, "accept", "", matter.Input{}); err != nil {
 		t.Fatal(err)
 	}
 	me, him := b.who("petition"), b.who("leader")
@@ -168,7 +168,7 @@ func TestNobodyHandsAnAccusationToTheAccused(t *testing.T) {
 		if c.who == "duty" {
 			r = event
 		}
-		_, err := b.Step(ctx, b.people[c.who], r.ID, c.step, "", c.in)
+		_, err := b.Matters.Step(ctx, b.people[c.who], r.ID, c.step, "", c.in)
 		if c.refusal == "" && err != nil || c.refusal != "" && !fixture.RefusedAs(err, c.refusal) {
 			t.Errorf("%s %v: %v, want %q", c.step, c.in, err, c.refusal)
 		}
@@ -195,7 +195,7 @@ func TestAccusationHasSomebody(t *testing.T) {
 	}
 	look := func(want ...string) {
 		t.Helper()
-		if err := errors.Join(b.Settled(ctx), b.KeepNamed(ctx), b.Settled(ctx)); err != nil {
+		if err := errors.Join(b.Ledger.Sync(ctx), b.Matters.KeepNamed(ctx), b.Ledger.Sync(ctx)); err != nil {
 			t.Fatal(err)
 		}
 		for name, r := range made {
@@ -206,28 +206,28 @@ func TestAccusationHasSomebody(t *testing.T) {
 	}
 	look("petition")
 	b.clock.advance(90 * 24 * time.Hour)
-	if err := b.Supervise(ctx); err != nil {
+	if err := b.Matters.Supervise(ctx); err != nil {
 		t.Fatal(err)
 	}
 	look("leader", "petition")
-	if _, err := b.Step(ctx, b.admin(domain.RoleSecurityAdmin), b.people["leader"].User, "disable", "",
+	if _, err := b.Matters.Step(ctx, b.admin(domain.RoleSecurityAdmin), b.people["leader"].User, "disable", "",
 		matter.Input{Inputs: map[string]any{"reason": "left"}}); err != nil {
 		t.Fatal(err)
 	}
 	delete(b.people, "leader")
 	look("petition")
-	if b.Orphans.Load() != 0 {
-		t.Errorf("%d matters have nobody", b.Orphans.Load())
+	if b.Matters.Orphans.Load() != 0 {
+		t.Errorf("%d matters have nobody", b.Matters.Orphans.Load())
 	}
-	if _, err := b.Step(ctx, b.admin(domain.RoleSecurityAdmin), b.people["petition"].User, "disable", "",
+	if _, err := b.Matters.Step(ctx, b.admin(domain.RoleSecurityAdmin), b.people["petition"].User, "disable", "",
 		matter.Input{Inputs: map[string]any{"reason": "left"}}); err != nil {
 		t.Fatal(err)
 	}
 	delete(b.people, "petition")
 	look()
-	if b.Orphans.Load() != int64(len(made)) ||
+	if b.Matters.Orphans.Load() != int64(len(made)) ||
 		!slices.ContainsFunc(b.Readiness("zh"), func(c api.Check) bool { return c.Name == "named" && !c.OK }) {
-		t.Errorf("%d matters have nobody", b.Orphans.Load())
+		t.Errorf("%d matters have nobody", b.Matters.Orphans.Load())
 	}
 	b.hire("petition3", domain.RolePetitionOfficer, township)
 	look("petition3")
@@ -240,7 +240,7 @@ func TestAccusationHasSomebody(t *testing.T) {
 	}
 	made["a station"] = r
 	look("petition3", "petition4")
-	if _, err := b.Step(ctx, b.admin(domain.RoleSecurityAdmin), b.people["petition3"].User, "grant", "",
+	if _, err := b.Matters.Step(ctx, b.admin(domain.RoleSecurityAdmin), b.people["petition3"].User, "grant", "",
 		matter.Input{Fields: map[string]any{"grants": []any{domain.RoleStationOfficer + "@" + township + "-S01"}}}); err != nil {
 		t.Fatal(err)
 	}
@@ -255,20 +255,20 @@ func TestOldAccusationsAreForThoseWhoKnowThem(t *testing.T) {
 	ctx := context.Background()
 	b.hire("petition", domain.RolePetitionOfficer, township)
 	b.hire("petition2", domain.RolePetitionOfficer, township)
-	newest, _, _ := b.Policy.Load().Kind("petition")
-	for _, k := range b.Kinds.Embedded.Versions() {
+	newest, _, _ := b.Ledger.Policy.Load().Kind("petition")
+	for _, k := range b.Ledger.Kinds.Embedded.Versions() {
 		if k.Ref.ID != "petition" || k.Ref.Version != 3 {
 			continue
 		}
-		if err := b.Adopt(ctx, b.BoxCaller(), k.Definition, string(k.Source)); err != nil {
+		if err := b.Matters.Adopt(ctx, b.Ledger.OwnCaller(), k.Definition, string(k.Source)); err != nil {
 			t.Fatal(err)
 		}
 		step, _ := matter.CreateStep(k.Definition, "")
 		d := &matter.Draft{Caller: b.people["petition"], Def: k.Definition, Ref: k.Ref, Step: step, Record: matter.NewRecordID()}
-		if err := b.Fill(b.Policy.Load(), d, nil, matter.Input{Fields: accusation["petition"]}); err != nil {
+		if err := b.Matters.Parse(b.Ledger.Policy.Load(), d, nil, matter.Input{Fields: accusation["petition"]}); err != nil {
 			t.Fatal(err)
 		}
-		r, err := b.Submit(ctx, d)
+		r, err := b.Matters.SubmitOne(ctx, d)
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -276,11 +276,11 @@ func TestOldAccusationsAreForThoseWhoKnowThem(t *testing.T) {
 		if sees := b.whoSees(r.ID); !slices.Equal(sees, []string{"petition"}) {
 			t.Errorf("seen by %v", sees)
 		}
-		if err := errors.Join(b.Settled(ctx), b.Local.Delete("box", fmt.Appendf(nil, "accusations/petition/%d", newest.Version)),
-			b.KeepNamed(ctx)); err != nil {
+		if err := errors.Join(b.Ledger.Sync(ctx), b.Ledger.Local.Delete("box", fmt.Appendf(nil, "accusations/petition/%d", newest.Version)),
+			b.Matters.KeepNamed(ctx)); err != nil {
 			t.Fatal(err)
 		}
-		if r, err = b.Record(r.ID); err != nil {
+		if r, err = b.Ledger.Record(r.ID); err != nil {
 			t.Fatal(err)
 		}
 		r = b.step(
@@ -336,7 +336,7 @@ func TestAccusationGoesPastTheAccused(t *testing.T) {
 		}
 		sees := b.whoSees(r.ID)
 		to := func(level string) error {
-			_, err := b.Step(t.Context(), b.people["petition"], r.ID, "forward", "", forwarded(level, "当面交接"))
+			_, err := b.Matters.Step(t.Context(), b.people["petition"], r.ID, "forward", "", forwarded(level, "当面交接"))
 			return err
 		}
 		refusal := "forwarded_to: accused"
@@ -407,16 +407,16 @@ func TestAccusationLeavesNoTrace(t *testing.T) {
 	if want := []string{"枫信〔2026〕0001号", "枫密信〔2026〕0001号", "枫信〔2026〕0002号", "枫密信〔2026〕0002号"}; !slices.Equal(numbers, want) {
 		t.Errorf("numbers %v, want %v", numbers, want)
 	}
-	if err := b.Settled(ctx); err != nil {
+	if err := b.Ledger.Sync(ctx); err != nil {
 		t.Fatal(err)
 	}
 	for _, figure := range [][]string{{"s", township, "petition"}, {"d", township, "petition"}, {"ho", township, "petition"},
 		{"vo", "petition", village}, {"due", township, "petition"}} {
-		if n, err := b.Count(figure...); n != 2 || err != nil {
+		if n, err := b.Lookup.Count(figure...); n != 2 || err != nil {
 			t.Errorf("%v counts %d %v", figure, n, err)
 		}
 	}
-	alarms, err := b.Alarms(b.people["leader"])
+	alarms, err := b.Views.Alarms(b.people["leader"])
 	if err != nil || len(alarms.Items) != 2 || alarms.Raised != 2 {
 		t.Errorf("%d alarms, %d raised %v", len(alarms.Items), alarms.Raised, err)
 	}

@@ -15,7 +15,7 @@ func TestAcknowledgedIsNobodysWork(t *testing.T) {
 	t.Parallel()
 	b := newTestBox(t)
 	r := b.emergency()
-	ring, err := b.Record(matter.Alarm{Reason: "emergency", Record: r.ID}.ID())
+	ring, err := b.Ledger.Record(matter.Alarm{Reason: "emergency", Record: r.ID}.ID())
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -27,7 +27,7 @@ func TestAcknowledgedIsNobodysWork(t *testing.T) {
 	if b.later(time.Minute); b.ringing("emergency") != 1 {
 		t.Fatal("acknowledged, left alone, and silent for good")
 	}
-	list, err := b.Alarms(b.people["duty"])
+	list, err := b.Views.Alarms(b.people["duty"])
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -55,7 +55,7 @@ func TestSilentCrewRings(t *testing.T) {
 	if ring.Int("level") != 1 {
 		t.Fatalf("a crew that does not answer rings at level %d", ring.Int("level"))
 	}
-	if err := b.AcknowledgeAll(context.Background(), b.people["duty"], ring.CreatedAt); err != nil {
+	if err := b.Matters.AcknowledgeAlarms(context.Background(), b.people["duty"], ring.CreatedAt); err != nil {
 		t.Fatal(err)
 	}
 	if b.ringing("red_card") != 1 {
@@ -74,7 +74,7 @@ func TestSilentCrewRings(t *testing.T) {
 // redCard finds the alarm over a clock of a matter.
 func (b *testBox) redCard(r *domain.Record, clock string) *domain.Record {
 	b.t.Helper()
-	ring, err := b.Record(matter.Alarm{Reason: "red_card", Record: r.ID, Clock: clock, Round: 1}.ID())
+	ring, err := b.Ledger.Record(matter.Alarm{Reason: "red_card", Record: r.ID, Clock: clock, Round: 1}.ID())
 	if err != nil {
 		b.t.Fatal(err)
 	}

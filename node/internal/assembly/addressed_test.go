@@ -19,7 +19,7 @@ func TestWordsStandAboveTheMatter(t *testing.T) {
 	r := b.step("duty", b.report("duty", "路灯不亮"), "accept", matter.Input{})
 	reads := func(who, want string) {
 		t.Helper()
-		seen, err := b.View(b.people[who], r.ID)
+		seen, err := b.Views.Page(b.people[who], r.ID)
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -57,7 +57,7 @@ func TestWordsStandAboveTheMatter(t *testing.T) {
 	reads("cadre", "请求协办请扶梯子 抄告电线杆在你村")
 	reads("duty", "")
 	r = b.step("station", r, "return", matter.Input{Inputs: map[string]any{"reason": firstCode(t, b, "return_reason")}, Note: "要供电所来"})
-	if seen, err := b.View(b.people["duty"], r.ID); err != nil || len(seen.Addressed) != 1 || seen.Addressed[0].Note != "要供电所来" {
+	if seen, err := b.Views.Page(b.people["duty"], r.ID); err != nil || len(seen.Addressed) != 1 || seen.Addressed[0].Note != "要供电所来" {
 		t.Errorf("the desk reads %+v %v", seen.Addressed, err)
 	}
 }

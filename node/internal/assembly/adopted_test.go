@@ -21,7 +21,7 @@ func federationAt(t *testing.T, level uint16) (c *county, countyBox, a *testBox)
 	t.Helper()
 	c, countyBox, a, _ = federation(t)
 	for _, b := range c.boxes {
-		b.ConnectLevel(func() uint16 { return level })
+		b.Ledger.ConnectLevel(func() uint16 { return level })
 	}
 	countyBox.people["guest"] = a.people["duty"]
 	return c, countyBox, a
@@ -29,7 +29,7 @@ func federationAt(t *testing.T, level uint16) (c *county, countyBox, a *testBox)
 
 func (b *testBox) createAs(c policy.Caller, id envelope.RecordID, kind, step string, fields map[string]any) *domain.Record {
 	b.t.Helper()
-	r, err := b.CreateWith(b.t.Context(), c, id, kind, step, matter.Input{Fields: fields}, matter.Vouched())
+	r, err := b.Matters.CreateWith(b.t.Context(), c, id, kind, step, matter.Input{Fields: fields}, matter.Vouched())
 	if err != nil {
 		b.t.Fatal(err)
 	}
@@ -41,7 +41,7 @@ func TestAdoptedWorkKeepsItsAuthor(t *testing.T) {
 	c, countyBox, a := federationAt(t, 2)
 	c.hosts(countyBox, a, 2)
 	finding := a.reportHere("井盖丢了")
-	fromOutside := a.createAs(a.BoxCaller(), matter.NewRecordID(), "event", "take_in", map[string]any{"title": "路灯不亮", "type": "01"})
+	fromOutside := a.createAs(a.Ledger.OwnCaller(), matter.NewRecordID(), "event", "take_in", map[string]any{"title": "路灯不亮", "type": "01"})
 	c.live(a)
 	c.everywhere()
 	for _, r := range []*domain.Record{finding, fromOutside} {
@@ -52,14 +52,14 @@ func TestAdoptedWorkKeepsItsAuthor(t *testing.T) {
 		countyBox.choose("guest", card, 0, "采纳", "")
 	}
 	c.heal()
-	view, err := a.View(a.people["duty"], finding.ID)
+	view, err := a.Views.Page(a.people["duty"], finding.ID)
 	if err != nil {
 		t.Fatal(err)
 	}
 	if e := view.Timeline[0]; e.Actor.ID != a.people["grid"].User.String() || !strings.Contains(e.Title, "采纳") {
 		t.Errorf("the timeline begins with %+v", e)
 	}
-	if r, err := a.Record(fromOutside.ID); err != nil || !records.FromOutside(r) {
+	if r, err := a.Ledger.Record(fromOutside.ID); err != nil || !records.FromOutside(r) {
 		t.Errorf("an adopted report from outside no longer protects its reporter: %v", err)
 	}
 	c.converged()
@@ -92,7 +92,7 @@ func TestDeskAdoptsLateCheckInsAndCallOuts(t *testing.T) {
 			}
 			countyBox.choose("guest", card, 0, "采纳", "")
 			c.heal()
-			if adopted, err := a.Record(r.ID); err != nil || adopted.Refused || adopted.Author() != r.Author() {
+			if adopted, err := a.Ledger.Record(r.ID); err != nil || adopted.Refused || adopted.Author() != r.Author() {
 				t.Errorf("the adopted %s is %+v: %v", r.Definition.ID, adopted, err)
 			}
 		}
@@ -101,7 +101,7 @@ func TestDeskAdoptsLateCheckInsAndCallOuts(t *testing.T) {
 }
 
 func checkInFields(b *testBox) map[string]any {
-	now, _ := b.Clock.Now()
+	now, _ := b.Ledger.Clock.Now()
 	return map[string]any{"title": "桥头", "period": time.UnixMilli(now).In(records.Local).Format(time.DateOnly), "at": now}
 }
 
@@ -114,10 +114,10 @@ func TestRecordMadeTwiceAsksOnlyAboutWhatDiffers(t *testing.T) {
 		return map[string]any{"title": "路灯不亮", "type": "01", "content": content}
 	}
 	for _, id := range []envelope.RecordID{same, differs} {
-		countyBox.createAs(countyBox.BoxCallerFor(township), id, "event", "take_in", fields("三天了"))
+		countyBox.createAs(countyBox.Ledger.SystemCaller(township), id, "event", "take_in", fields("三天了"))
 	}
-	a.createAs(a.BoxCaller(), same, "event", "take_in", fields("三天了"))
-	a.createAs(a.BoxCaller(), differs, "event", "take_in", fields("电线冒火花"))
+	a.createAs(a.Ledger.OwnCaller(), same, "event", "take_in", fields("三天了"))
+	a.createAs(a.Ledger.OwnCaller(), differs, "event", "take_in", fields("电线冒火花"))
 	c.live(countyBox)
 	c.heal()
 	if a.decision("duty", same) != nil || countyBox.decision("guest", same) != nil {
@@ -135,7 +135,7 @@ func TestImportsOfOtherTownshipsAreHidden(t *testing.T) {
 	c.heal()
 	for box, want := range map[*testBox]int{a: 1, b: 0} {
 		if list, err := box.System.Lists.Imports(box.people["duty"]); err != nil || len(list.Items) != want {
-			t.Errorf("%s lists %+v: %v", box.Organisation(), list.Items, err)
+			t.Errorf("%s lists %+v: %v", box.Ledger.Organisation(), list.Items, err)
 		}
 	}
 	if _, err := b.System.Lists.ImportJob(b.people["duty"], id); !errors.Is(err, errs.ErrNotFound) {

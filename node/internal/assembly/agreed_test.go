@@ -40,7 +40,7 @@ func TestI14CountyAgreesOnWhatHoldsForAll(t *testing.T) {
 	t.Parallel()
 	c, countyBox, a, b := federation(t)
 	log := &countyLog{county: c}
-	countyBox.ConnectLog(log)
+	countyBox.Ledger.ConnectLog(log)
 	ctx := context.Background()
 	grants := []domain.Grant{{Role: domain.RoleSystemAdmin, Organisation: "330681"}}
 	system := policy.Caller{Subject: domain.Subject{User: countyBox.account("system_admin"), Grants: grants}, Lang: "zh"}
@@ -56,9 +56,9 @@ func TestI14CountyAgreesOnWhatHoldsForAll(t *testing.T) {
 	}
 	township := map[string]any{"code": "330681900", "name": "新设镇", "level": domain.LevelTownship, "parent": "330681"}
 	change := map[string]func() error{
-		"kind": func() error { _, err := countyBox.AdoptDefinition(ctx, system, kind); return err },
+		"kind": func() error { _, err := countyBox.Matters.AdoptDefinition(ctx, system, kind); return err },
 		"tree": func() error {
-			_, err := countyBox.Create(ctx, system, records.KindOrganisation, "", matter.Input{Fields: township})
+			_, err := countyBox.Matters.Create(ctx, system, records.KindOrganisation, "", matter.Input{Fields: township})
 			return err
 		},
 		"role": func() error {
@@ -66,7 +66,7 @@ func TestI14CountyAgreesOnWhatHoldsForAll(t *testing.T) {
 			return err
 		},
 	}
-	head := countyBox.Flow.Overlay.Answered()
+	head := countyBox.Ledger.Flow.Overlay.Answered()
 	for name, do := range change {
 		log.cut = true
 		if err := do(); !errors.Is(err, errs.ErrNoQuorum) {
@@ -77,18 +77,18 @@ func TestI14CountyAgreesOnWhatHoldsForAll(t *testing.T) {
 			t.Errorf("%s: %v", name, err)
 		}
 	}
-	if countyBox.Flow.Overlay.Answered() != head {
+	if countyBox.Ledger.Flow.Overlay.Answered() != head {
 		t.Error("the box said by itself what the county agrees on")
 	}
 	for i, box := range c.boxes {
-		p := box.Policy.Load()
+		p := box.Ledger.Policy.Load()
 		_, named := p.Usernames["officer02"]
 		if p.Current["330681/bench"].Version == 0 || p.ByCode["330681900"] == nil || !named && box == countyBox {
 			t.Errorf("box %d does not have it all", i)
 		}
 	}
 	if _, password, err := a.System.People.CreateAccount(ctx, a.people["security"], policy.NewAccount{Username: "own01", Name: "本镇",
-		Grants: []domain.Grant{{Role: domain.RoleDutyOfficer, Organisation: a.Organisation()}}}); err != nil ||
+		Grants: []domain.Grant{{Role: domain.RoleDutyOfficer, Organisation: a.Ledger.Organisation()}}}); err != nil ||
 		password == "" {
 		t.Errorf("a township needs the county for its own people: %v", err)
 	}
@@ -105,7 +105,7 @@ func TestDecisionWithoutEffectIsShown(t *testing.T) {
 	c, countyBox, a, b := federation(t)
 	r := c.offered(a, other)
 	recall := matter.Input{Inputs: map[string]any{"to": other}, Note: "请邻镇办"}
-	late, err := countyBox.Decide(context.Background(), countyBox.people["officer"], r.ID, "recall", lookup.Version(r), recall)
+	late, err := countyBox.Matters.DraftDecision(context.Background(), countyBox.people["officer"], r.ID, "recall", lookup.Version(r), recall)
 	if err != nil {
 		t.Fatal(err)
 	}

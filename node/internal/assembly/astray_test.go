@@ -34,7 +34,7 @@ func (b *testBox) choose(who string, card *api.Decision, step int, title, note s
 		caller := b.people[who]
 		caller.Key = "choice-" + c.Inputs["quote"] + title
 		for range 2 { // a page may send it again
-			if _, err := b.Step(context.Background(), caller, id, c.Step, card.Version, in); err != nil {
+			if _, err := b.Matters.Step(context.Background(), caller, id, c.Step, card.Version, in); err != nil {
 				b.t.Fatalf("%s: %v", title, err)
 			}
 			if _, err := b.Features.Duty.ViewAfter(caller, id); err != nil {
@@ -63,13 +63,13 @@ func (c *county) unheard(countyBox, a *testBox, force bool) *domain.Record {
 		c.live(countyBox)
 	}
 	a.step("duty", r, "note", matter.Input{Note: "对方家属已到镇里，情绪稳定"})
-	if _, err := a.Attach(context.Background(), a.people["duty"], r.ID,
+	if _, err := a.Matters.Attach(context.Background(), a.people["duty"], r.ID,
 		files.Upload{Name: "现场.txt", Media: "text/plain", Body: strings.NewReader("现场情况")}); err != nil {
 		c.t.Fatal(err)
 	}
 	c.live(a)
 	c.everywhere()
-	if err := a.Attend(context.Background()); err != nil { // as it does by itself soon
+	if err := a.Matters.Attend(context.Background()); err != nil { // as it does by itself soon
 		c.t.Fatal(err)
 	}
 	c.heal()
@@ -120,7 +120,7 @@ func TestWordsThatWentAstray(t *testing.T) {
 		if len(r.Files) != 1 || countyBox.decision("duty", r.ID) != nil || a.decision("duty", r.ID) != nil {
 			t.Errorf("entered: %d files, still asked %+v", len(r.Files), countyBox.decision("duty", r.ID))
 		}
-		view, err := countyBox.View(countyBox.people["duty"], r.ID)
+		view, err := countyBox.Views.Page(countyBox.people["duty"], r.ID)
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -155,7 +155,7 @@ func TestFileThatWentAstray(t *testing.T) {
 		t.Fatalf("the card does not lead to the file: %q, %v", file, err)
 	}
 	f := domain.File{Hash: envelope.Hash(hash)}
-	alone := func() uint64 { n, _, _ := a.Lone.Sum(); return n }
+	alone := func() uint64 { n, _, _ := a.Files.Lone.Sum(); return n }
 	c.comes("it stays on one disk", func() bool { return alone() == 0 })
 	a.close()
 	if body, err := countyBox.read("duty", r, f); err != nil || string(body) != "现场情况" {
@@ -221,12 +221,12 @@ func TestWordsUnderANewKey(t *testing.T) {
 	countyBox.step("officer", r, "instruct", matter.Input{Note: "请当面核实"})
 	c.live(countyBox)
 	c.everywhere()
-	if err := countyBox.Attend(context.Background()); err != nil { // as it does by itself soon
+	if err := countyBox.Matters.Attend(context.Background()); err != nil { // as it does by itself soon
 		t.Fatal(err)
 	}
 	c.heal()
 	at := c.same(r.ID, "accepted", other)
-	if note, err := b.Box.Open(at, at.Appended[0].Sealed[0]); err != nil || note != "请当面核实" {
+	if note, err := b.Box.Ledger.Open(at, at.Appended[0].Sealed[0]); err != nil || note != "请当面核实" {
 		t.Errorf("the new custodian reads %q, %v", note, err)
 	}
 	c.converged()
@@ -242,7 +242,7 @@ func TestWordsAreLeft(t *testing.T) {
 	if card = countyBox.decision("duty", r.ID); card == nil || len(card.Steps) != 1 {
 		t.Fatalf("one is left: %+v", card)
 	}
-	if _, err := a.Step(context.Background(), a.people["grid"], r.ID, view.StepPutAside, "",
+	if _, err := a.Matters.Step(context.Background(), a.people["grid"], r.ID, view.StepPutAside, "",
 		matter.Input{Inputs: map[string]any{"quote": card.Steps[0].Said.Op}}); !errors.Is(
 		err,
 		errs.ErrNotFound,
@@ -268,7 +268,7 @@ func (b *testBox) recordNamed(id string) envelope.RecordID {
 // raise brings the newest level into force.
 func (c *county) raise() {
 	for _, b := range c.boxes {
-		b.ConnectLevel(func() uint16 { return envelope.Level })
+		b.Ledger.ConnectLevel(func() uint16 { return envelope.Level })
 	}
 }
 
@@ -282,7 +282,7 @@ func TestWordsFollowTheMatter(t *testing.T) {
 		if len(r.Files) != 1 || countyBox.decision("duty", r.ID) != nil || a.decision("duty", r.ID) != nil {
 			t.Errorf("%d files; %+v", len(r.Files), a.decision("duty", r.ID))
 		}
-		view, err := countyBox.View(countyBox.people["duty"], r.ID)
+		view, err := countyBox.Views.Page(countyBox.people["duty"], r.ID)
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -307,7 +307,7 @@ func TestLateEmergency(t *testing.T) {
 			c.raise()
 		}
 		c.hosts(countyBox, a, 2)
-		begun, err := a.Create(context.Background(), a.people["duty"], "incident", "", matter.Input{Fields: map[string]any{
+		begun, err := a.Matters.Create(context.Background(), a.people["duty"], "incident", "", matter.Input{Fields: map[string]any{
 			"title": "山洪转移", "plan": firstCode(t, a, "incident_plan"), "level": firstCode(t, a, "response_level")}})
 		if err != nil {
 			t.Fatal(err)
@@ -328,7 +328,7 @@ func TestLateEmergency(t *testing.T) {
 			countyBox.choose("guest", card, 0, "采纳", "")
 		}
 		c.heal()
-		if r, err := countyBox.Record(begun.ID); err != nil || r.Refused == (level > 1) || countyBox.decision("guest", begun.ID) != nil ||
+		if r, err := countyBox.Ledger.Record(begun.ID); err != nil || r.Refused == (level > 1) || countyBox.decision("guest", begun.ID) != nil ||
 			a.decision("duty", begun.ID) != nil {
 			t.Errorf("level %d: %+v, %v", level, r, err)
 		}
@@ -343,10 +343,10 @@ func TestKeysGoWhileTheStoreIsBehind(t *testing.T) {
 	c, countyBox, a, _ := olderFederation(t)
 	c.hosts(countyBox, a, 2)
 	d := countyBox.reportFor(a, "最后一分钟登记的")
-	countyBox.Flow.Carrier.Staging.Lock()
-	err := countyBox.Do(context.Background(), func(t *matter.Turn) error { _, err := t.Decide(d, ""); return err })
-	err = errors.Join(err, countyBox.ID.GiveUp(township, 3))
-	if countyBox.Flow.Carrier.Staging.Unlock(); err != nil {
+	countyBox.Ledger.Flow.Carrier.Staging.Lock()
+	err := countyBox.Matters.Transact(context.Background(), func(t *matter.Turn) error { _, err := t.StageDraft(d, ""); return err })
+	err = errors.Join(err, countyBox.Ledger.ID.GiveUp(township, 3))
+	if countyBox.Ledger.Flow.Carrier.Staging.Unlock(); err != nil {
 		t.Fatal(err)
 	}
 	countyBox.check()
@@ -375,7 +375,7 @@ func TestSeatGoesHomeWhilePeopleWrite(t *testing.T) {
 		c.seat(township, a, 3)
 		ctx := context.Background()
 		begun := countyBox.submitted(countyBox.reportFor(a, "最后一分钟登记的"))
-		if _, err := countyBox.Step(ctx, a.people["duty"], old.ID, "dispatch", lookup.Version(old),
+		if _, err := countyBox.Matters.Step(ctx, a.people["duty"], old.ID, "dispatch", lookup.Version(old),
 			matter.Input{Inputs: map[string]any{"to": township + "001"}, Note: "最后一分钟交办"}); err != nil {
 			t.Fatal(err)
 		}
@@ -404,7 +404,7 @@ func TestSeatGoesHomeWhilePeopleWrite(t *testing.T) {
 				t.Errorf("level %d: still asked %+v", level, card)
 			}
 		}
-		if r, err := a.Record(old.ID); err != nil || (r.State == "dispatched") != (level > 1) || len(r.Appended) != int(2-level) {
+		if r, err := a.Ledger.Record(old.ID); err != nil || (r.State == "dispatched") != (level > 1) || len(r.Appended) != int(2-level) {
 			t.Errorf("level %d: %s, %d notes, %v", level, r.State, len(r.Appended), err)
 		}
 		c.converged()
@@ -427,10 +427,10 @@ func TestLateStepThatNoLongerFitsIsOfferedAsWords(t *testing.T) {
 	}
 	choice := cards.Items[0].Steps[0].Choices[0]
 	in := matter.Input{Inputs: map[string]any{"quote": choice.Inputs["quote"], "step": choice.Inputs["step"]}}
-	if r, err = b.Step(t.Context(), b.people["leader"], r.ID, choice.Step, "", in); err != nil || len(r.Undecided()) > 0 {
+	if r, err = b.Matters.Step(t.Context(), b.people["leader"], r.ID, choice.Step, "", in); err != nil || len(r.Undecided()) > 0 {
 		t.Fatalf("%s does not settle the step: %v", choice.Title, err)
 	}
-	page, err := b.View(b.people["leader"], r.ID)
+	page, err := b.Views.Page(b.people["leader"], r.ID)
 	hasWords := func(e api.TimelineEntry) bool { return strings.Contains(records.NoteText(e), "梯子") }
 	if err != nil || !slices.ContainsFunc(page.Timeline, hasWords) {
 		t.Errorf("the words are lost: %v", err)

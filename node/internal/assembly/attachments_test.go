@@ -32,7 +32,7 @@ type carriage struct {
 // carry connects a box with the attachments of the others.
 func (c *county) carry(b *testBox) {
 	b.lines = &c.lines
-	b.ConnectCarriage(&carriage{c: c, self: b})
+	b.Files.ConnectCarriage(&carriage{c: c, self: b})
 }
 
 // there does something at another box, unless that is down.
@@ -40,7 +40,7 @@ func (w *carriage) there(box envelope.Hash, do func(*testBox) error) error {
 	w.c.lines.RLock()
 	defer w.c.lines.RUnlock()
 	for _, b := range w.c.boxes {
-		if !b.away && !slices.Contains(w.c.down, b) && b.ID.Origin() == box {
+		if !b.away && !slices.Contains(w.c.down, b) && b.Ledger.ID.Origin() == box {
 			return do(b)
 		}
 	}
@@ -58,7 +58,7 @@ func (w *carriage) Has(_ context.Context, box envelope.Hash, files []envelope.At
 	has := make([]bool, len(files))
 	err := w.there(box, func(b *testBox) error {
 		for i, a := range files {
-			size, err := b.Holds(a)
+			size, err := b.Files.Holds(a)
 			if err != nil {
 				return err
 			}
@@ -71,7 +71,7 @@ func (w *carriage) Has(_ context.Context, box envelope.Hash, files []envelope.At
 
 func (w *carriage) Fetch(_ context.Context, box envelope.Hash, a envelope.Attachment, path string) error {
 	return w.there(box, func(b *testBox) error {
-		f, err := b.Lend(w.self.ID.Origin(), a)
+		f, err := b.Files.Lend(w.self.Ledger.ID.Origin(), a)
 		if errors.Is(err, os.ErrNotExist) {
 			return envelope.ErrNoAttachment
 		}
@@ -92,13 +92,13 @@ func (w *carriage) Fetch(_ context.Context, box envelope.Hash, a envelope.Attach
 
 // Takes implements Steward.
 func (w *carriage) Takes(box envelope.Hash, size int64) (takes, known bool) {
-	err := w.there(box, func(b *testBox) error { takes = b.Storage.Space.Spares(size); return nil })
+	err := w.there(box, func(b *testBox) error { takes = b.Ledger.Storage.Space.Spares(size); return nil })
 	return takes, err == nil
 }
 
 // Entrust implements Steward.
 func (w *carriage) Entrust(_ context.Context, box envelope.Hash, a envelope.Attachment) (keeps bool, err error) {
-	err = w.there(box, func(b *testBox) (err error) { keeps, err = b.Keep(a); return err })
+	err = w.there(box, func(b *testBox) (err error) { keeps, err = b.Files.Keep(a); return err })
 	return keeps, err
 }
 
@@ -115,7 +115,7 @@ var picture = append([]byte("\xff\xd8\xff\xe0"), bytes.Repeat([]byte("扫描件"
 
 func (b *testBox) attach(who string, r *domain.Record) domain.File {
 	b.t.Helper()
-	after, err := b.Attach(
+	after, err := b.Matters.Attach(
 		context.Background(),
 		b.people[who],
 		r.ID,
@@ -139,7 +139,7 @@ func (b *testBox) attach(who string, r *domain.Record) domain.File {
 // file is an attachment as people on a box see it.
 func (b *testBox) file(who string, r *domain.Record, f domain.File) api.File {
 	b.t.Helper()
-	v, err := b.View(b.people[who], r.ID)
+	v, err := b.Views.Page(b.people[who], r.ID)
 	if err != nil {
 		b.t.Fatal(err)
 	}
@@ -170,7 +170,7 @@ func (c *county) comes(what string, done func() bool) {
 }
 
 func (b *testBox) read(who string, r *domain.Record, f domain.File) ([]byte, error) {
-	_, _, in, err := b.OpenFile(b.people[who], r.ID, f.Hash)
+	_, _, in, err := b.Files.OpenFile(b.people[who], r.ID, f.Hash)
 	if err != nil {
 		return nil, err
 	}
@@ -188,19 +188,19 @@ func TestAttachmentsFollowTheMatter(t *testing.T) {
 	f := a.attach("duty", r)
 	c.live(a)
 	c.everywhere()
-	c.comes("the buddy has no copy", func() bool { return countyBox.HasFile(f) })
+	c.comes("the buddy has no copy", func() bool { return countyBox.Files.Has(f) })
 	c.comes("two copies are not counted", func() bool { return a.file("duty", r, f).Copies == 2 })
-	if _, err := b.Lend(countyBox.ID.Origin(), files.Attachment(r, f)); !errors.Is(err, os.ErrNotExist) {
+	if _, err := b.Files.Lend(countyBox.Ledger.ID.Origin(), files.Attachment(r, f)); !errors.Is(err, os.ErrNotExist) {
 		t.Errorf("a stranger has one: %v", err)
 	}
-	if _, err := a.Lend(b.ID.Origin(), files.Attachment(r, f)); !errors.Is(err, os.ErrNotExist) {
+	if _, err := a.Files.Lend(b.Ledger.ID.Origin(), files.Attachment(r, f)); !errors.Is(err, os.ErrNotExist) {
 		t.Errorf("a stranger is given one: %v", err)
 	}
 
 	r = a.step("duty", r, "offer", offerTo(other))
 	c.live(a)
 	c.everywhere()
-	c.comes("whom it is offered to has no copy", func() bool { return b.HasFile(f) })
+	c.comes("whom it is offered to has no copy", func() bool { return b.Files.Has(f) })
 	r = b.step("duty", r, "take_over", quoting(r))
 	c.live(b)
 	c.everywhere()
@@ -211,7 +211,7 @@ func TestAttachmentsFollowTheMatter(t *testing.T) {
 	for _, box := range c.boxes { // the buddy has what it cannot open
 		report, err := box.Check(context.Background(), CheckOptions{Deep: true, Progress: func(string, int64, int64) {}})
 		if err != nil || len(report.Problems) > 0 || report.Blobs != 1 || report.Awaited != 0 {
-			t.Errorf("%s: %+v, %v", box.Organisation(), report, err)
+			t.Errorf("%s: %+v, %v", box.Ledger.Organisation(), report, err)
 		}
 	}
 	b.close()
@@ -227,39 +227,39 @@ func TestAttachmentsFollowTheMatter(t *testing.T) {
 func TestStandInKeepsASecondCopy(t *testing.T) {
 	t.Parallel()
 	c, countyBox, a, b := connected(t)
-	home, own, near := countyBox.ID.Origin(), a.ID.Origin(), b.ID.Origin()
+	home, own, near := countyBox.Ledger.ID.Origin(), a.Ledger.ID.Origin(), b.Ledger.ID.Origin()
 	now, _ := a.clock.Now()
 	var back atomic.Bool
 	for _, box := range []*testBox{a, b} {
-		box.ConnectCounty(func() (countylink.CountyLink, bool) {
+		box.Files.ConnectCounty(func() (countylink.CountyLink, bool) {
 			if back.Load() {
 				return countylink.CountyLink{Boxes: []envelope.Hash{home, own, near}}, true
 			}
 			return countylink.CountyLink{Boxes: []envelope.Hash{own, near}}, true
 		})
-		box.Away.Store(&files.Away{Since: now, Near: []envelope.Hash{own, near}})
+		box.Files.Away.Store(&files.Away{Since: now, Near: []envelope.Hash{own, near}})
 	}
 	r := a.step("duty", a.reportHere("县中心停机时的事"), "accept", matter.Input{})
 	f := a.attach("duty", r)
 	c.live(a)
 	c.apply(a, len(c.Batches))
 	c.apply(b, len(c.Batches))
-	c.comes("nobody stands in", func() bool { return b.HasFile(f) })
+	c.comes("nobody stands in", func() bool { return b.Files.Has(f) })
 	c.comes("its copy is not counted", func() bool { return a.file("duty", r, f).Copies == 2 })
-	if err := b.Tidy(context.Background(), f.Hash); err != nil || !b.HasFile(f) {
+	if err := b.Files.Tidy(context.Background(), f.Hash); err != nil || !b.Files.Has(f) {
 		t.Fatalf("the only second copy is removed: %v", err)
 	}
 	back.Store(true)
 	c.everywhere()
-	c.comes("the county's box does not fetch its own", func() bool { return countyBox.HasFile(f) })
+	c.comes("the county's box does not fetch its own", func() bool { return countyBox.Files.Has(f) })
 	c.comes("the copy does not move home", func() bool {
-		if err := b.Tidy(context.Background(), f.Hash); err != nil {
+		if err := b.Files.Tidy(context.Background(), f.Hash); err != nil {
 			t.Fatal(err)
 		}
-		return !b.HasFile(f)
+		return !b.Files.Has(f)
 	})
 	c.comes("copies that are gone are counted", func() bool {
-		told, err := a.CopiesOf(f.Hash)
+		told, err := a.Files.CopiesOf(f.Hash)
 		return err == nil && !told.On(near) && a.file("duty", r, f).Copies == 2
 	})
 }
@@ -294,10 +294,10 @@ func TestAttachmentThatAReaderBroughtStays(t *testing.T) {
 	t.Parallel()
 	c, countyBox, a, _ := connected(t)
 	line := &slowCarriage{carriage: &carriage{c: c, self: countyBox}, letGo: make(chan struct{})}
-	countyBox.ConnectCarriage(line)
+	countyBox.Files.ConnectCarriage(line)
 	r := a.step("duty", a.reportHere("急着看的"), "accept", matter.Input{})
 	text := files.Upload{Name: "笔录.txt", Media: "text/plain", Body: bytes.NewReader([]byte("双方同意修复围墙"))}
-	r, err := a.Attach(context.Background(), a.people["duty"], r.ID, text)
+	r, err := a.Matters.Attach(context.Background(), a.people["duty"], r.ID, text)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -310,13 +310,13 @@ func TestAttachmentThatAReaderBroughtStays(t *testing.T) {
 		t.Fatal(err)
 	}
 	c.comes("its text is not read", func() bool {
-		_, err := os.Stat(countyBox.TextPath(f.Hash) + ".scan")
+		_, err := os.Stat(countyBox.Files.TextPath(f.Hash) + ".scan")
 		return err == nil
 	})
 	close(line.letGo)
 	c.comes("the copy is not counted", func() bool {
-		known, err := countyBox.CopiesOf(f.Hash)
-		return err == nil && known.On(countyBox.ID.Origin())
+		known, err := countyBox.Files.CopiesOf(f.Hash)
+		return err == nil && known.On(countyBox.Ledger.ID.Origin())
 	})
 	if n := line.fetched.Load(); n != 1 {
 		t.Errorf("it was fetched %d times", n)
@@ -351,7 +351,7 @@ func TestDamagedAttachmentIsMended(t *testing.T) {
 	f := a.attach("duty", r)
 	c.live(a)
 	c.everywhere()
-	c.comes("the buddy has no copy", func() bool { return countyBox.HasFile(f) })
+	c.comes("the buddy has no copy", func() bool { return countyBox.Files.Has(f) })
 	for name, find := range map[string]func(){
 		"check": func() {
 			report, err := a.Check(context.Background(), CheckOptions{Progress: func(string, int64, int64) {}})
@@ -360,7 +360,7 @@ func TestDamagedAttachmentIsMended(t *testing.T) {
 			}
 		},
 		"tour": func() {
-			if err := a.Tour(context.Background()); err != nil {
+			if err := a.Files.Tour(context.Background()); err != nil {
 				t.Error(err)
 			}
 		},
@@ -370,7 +370,7 @@ func TestDamagedAttachmentIsMended(t *testing.T) {
 			}
 		},
 	} {
-		path := a.BlobPath(f.Hash)
+		path := a.Files.BlobPath(f.Hash)
 		flipBit(t, path)
 		find()
 		c.comes(name+": no good copy comes back", func() bool {
@@ -393,17 +393,17 @@ func TestErasedAttachmentsGoEverywhere(t *testing.T) {
 	f := a.attach("duty", r)
 	c.live(a)
 	c.everywhere()
-	c.comes("the buddy has no copy", func() bool { return countyBox.HasFile(f) })
+	c.comes("the buddy has no copy", func() bool { return countyBox.Files.Has(f) })
 	a.eraseNow(r)
-	c.comes("the own copy stays", func() bool { return !a.HasFile(f) })
-	if !countyBox.HasFile(f) {
+	c.comes("the own copy stays", func() bool { return !a.Files.Has(f) })
+	if !countyBox.Files.Has(f) {
 		t.Fatal("a box erases what it has not heard of")
 	}
 	c.live(a)
 	c.everywhere()
-	c.comes("the buddy's copy stays", func() bool { return !countyBox.HasFile(f) })
+	c.comes("the buddy's copy stays", func() bool { return !countyBox.Files.Has(f) })
 	c.comes("what is known of it stays", func() bool {
-		known, err := countyBox.CopiesOf(f.Hash)
+		known, err := countyBox.Files.CopiesOf(f.Hash)
 		return err == nil && len(known.Holders) == 0
 	})
 }
@@ -418,36 +418,36 @@ func TestI18SurplusCopyIsRemoved(t *testing.T) {
 	r = a.step("duty", r, "offer", offerTo(other))
 	c.live(a)
 	c.everywhere()
-	c.comes("whom it is offered to has no copy", func() bool { return b.HasFile(f) && countyBox.HasFile(f) })
+	c.comes("whom it is offered to has no copy", func() bool { return b.Files.Has(f) && countyBox.Files.Has(f) })
 	in := quoting(r)
 	in.Inputs["reason"], in.Note = "not_ours", "不属本镇"
 	b.step("duty", r, "return_offer", in)
 	c.live(b)
 	c.everywhere()
 	old := time.Now().Add(-2 * files.SurplusAge)
-	if err := os.Chtimes(b.BlobPath(f.Hash), old, old); err != nil {
+	if err := os.Chtimes(b.Files.BlobPath(f.Hash), old, old); err != nil {
 		t.Fatal(err)
 	}
 	tour := func() {
 		t.Helper()
-		if err := b.Tour(context.Background()); err != nil {
+		if err := b.Files.Tour(context.Background()); err != nil {
 			t.Fatal(err)
 		}
 	}
-	aside := countyBox.BlobPath(f.Hash)
+	aside := countyBox.Files.BlobPath(f.Hash)
 	if err := os.Rename(aside, aside+"-aside"); err != nil {
 		t.Fatal(err)
 	}
-	if tour(); !b.HasFile(f) {
+	if tour(); !b.Files.Has(f) {
 		t.Fatal("removed while one of two boxes had none")
 	}
 	if err := os.Rename(aside+"-aside", aside); err != nil {
 		t.Fatal(err)
 	}
-	if tour(); b.HasFile(f) {
+	if tour(); b.Files.Has(f) {
 		t.Error("a copy that others keep stays")
 	}
-	if !a.HasFile(f) {
+	if !a.Files.Has(f) {
 		t.Error("the copy of the replica set is gone")
 	}
 }
@@ -459,7 +459,7 @@ func TestFileOfAStandingStepStays(t *testing.T) {
 	b := newTestBox(t)
 	r := b.report("grid", "附件")
 	f := b.attach("duty", r)
-	if err := b.Unneeded(r.ID, f.Hash, context.Canceled); err != nil || !b.HasFile(f) {
+	if err := b.Matters.Unneeded(r.ID, f.Hash, context.Canceled); err != nil || !b.Files.Has(f) {
 		t.Errorf("the file of a standing step is removed: %v", err)
 	}
 	if now := b.file("duty", r, f); now.State != files.FileHere || now.Copies != 0 {
@@ -476,17 +476,17 @@ func TestMissingAttachment(t *testing.T) {
 	f := a.attach("duty", r)
 	c.live(a)
 	c.everywhere()
-	c.comes("the buddy has no copy", func() bool { return countyBox.HasFile(f) })
+	c.comes("the buddy has no copy", func() bool { return countyBox.Files.Has(f) })
 	ctx, leader := context.Background(), a.people["leader"]
-	if err := a.DeclareFileLost(ctx, leader, r.ID, f.Hash); !errors.Is(err, errs.ErrNotLost) {
+	if err := a.Matters.DeclareFileLost(ctx, leader, r.ID, f.Hash); !errors.Is(err, errs.ErrNotLost) {
 		t.Errorf("lost while it is here: %v", err)
 	}
 	for _, box := range []*testBox{countyBox, a} {
-		if err := os.Remove(box.BlobPath(f.Hash)); err != nil {
+		if err := os.Remove(box.Files.BlobPath(f.Hash)); err != nil {
 			t.Fatal(err)
 		}
 	}
-	if err := a.Patrol(ctx); err != nil {
+	if err := a.Files.Patrol(ctx); err != nil {
 		t.Fatal(err)
 	}
 	c.comes("nobody is told that it is missing", func() bool { return a.file("leader", r, f).State == files.FileMissing })
@@ -496,18 +496,18 @@ func TestMissingAttachment(t *testing.T) {
 	if _, err := a.read("leader", r, f); !errors.Is(err, errs.ErrNoCopy) {
 		t.Errorf("reading a missing one: %v", err)
 	}
-	if err := a.DeclareFileLost(ctx, a.people["grid"], r.ID, f.Hash); !errors.Is(err, errs.ErrForbidden) {
+	if err := a.Matters.DeclareFileLost(ctx, a.people["grid"], r.ID, f.Hash); !errors.Is(err, errs.ErrForbidden) {
 		t.Errorf("a grid member declares it lost: %v", err)
 	}
 	for range 2 { // the second changes nothing
-		if err := a.DeclareFileLost(ctx, leader, r.ID, f.Hash); err != nil {
+		if err := a.Matters.DeclareFileLost(ctx, leader, r.ID, f.Hash); err != nil {
 			t.Fatal(err)
 		}
 	}
 	c.live(a)
 	c.everywhere()
 	for _, box := range []*testBox{a, countyBox} {
-		now, err := box.Record(r.ID)
+		now, err := box.Ledger.Record(r.ID)
 		if err != nil || !now.FileLost(f.Hash) || len(now.Appended) != 2 {
 			t.Errorf("%+v, %v", now.Appended, err)
 		}

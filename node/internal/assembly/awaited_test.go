@@ -25,17 +25,17 @@ func (c *county) agreeOnBench(countyBox *testBox) {
 	if err != nil {
 		c.t.Fatal(err)
 	}
-	countyBox.ConnectLog(&countyLog{county: c})
+	countyBox.Ledger.ConnectLog(&countyLog{county: c})
 	grants := []domain.Grant{{Role: domain.RoleSystemAdmin, Organisation: "330681"}}
 	system := policy.Caller{Subject: domain.Subject{User: countyBox.account(domain.RoleSystemAdmin), Grants: grants}, Lang: "zh"}
-	if _, err := countyBox.AdoptDefinition(context.Background(), system,
+	if _, err := countyBox.Matters.AdoptDefinition(context.Background(), system,
 		bytes.ReplaceAll(text, []byte("330681109/bench"), []byte(countyBench))); err != nil {
 		c.t.Fatal(err)
 	}
 }
 
 func (b *testBox) reportBench() (*domain.Record, error) {
-	return b.Create(
+	return b.Matters.Create(
 		context.Background(),
 		b.people["grid"],
 		countyBench,
@@ -72,7 +72,7 @@ func TestKilledWithANewKind(t *testing.T) {
 	})
 	var brought atomic.Bool
 	a.openAs(ledger.Options{Carrying: func() {
-		if brought.Load() && a.Policy.Load().Current[countyBench].Version > 0 {
+		if brought.Load() && a.Ledger.Policy.Load().Current[countyBench].Version > 0 {
 			kill()
 		}
 	}})
@@ -84,7 +84,7 @@ func TestKilledWithANewKind(t *testing.T) {
 	killed.open()
 	defer killed.close()
 	if answered != nil {
-		if _, err := killed.Record(answered.ID); err != nil {
+		if _, err := killed.Ledger.Record(answered.ID); err != nil {
 			t.Error("what was answered is not there:", err)
 		}
 	}
@@ -113,7 +113,7 @@ func TestLostStoreReadsTheCountysKinds(t *testing.T) {
 	for range 2 { // the second start has nothing to replay
 		a.open()
 		a.check()
-		if _, err := a.Record(r.ID); err == nil {
+		if _, err := a.Ledger.Record(r.ID); err == nil {
 			t.Fatal("the store has the kind: nothing is tried")
 		}
 		a.close()

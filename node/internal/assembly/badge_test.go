@@ -11,7 +11,7 @@ import (
 // badgeOf is the badge that a record has at a box.
 func badgeOf(t *testing.T, b *testBox, r *domain.Record) string {
 	t.Helper()
-	badge, err := b.Viewer(b.people["duty"]).Badge(r)
+	badge, err := b.Views.For(b.people["duty"]).Badge(r)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -24,11 +24,11 @@ func TestBadgeFollowsTheNewestWord(t *testing.T) {
 	t.Parallel()
 	c, _, a, b := federation(t)
 	reach := &fixture.Reach{Copies: 1}
-	b.ConnectReach(reach)
+	b.Ledger.ConnectReach(reach)
 	r := c.offered(a, other)
 	badge := func(want string) {
 		t.Helper()
-		seen, err := b.Record(r.ID)
+		seen, err := b.Ledger.Record(r.ID)
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -43,7 +43,7 @@ func TestBadgeFollowsTheNewestWord(t *testing.T) {
 	badge("saved")
 	reach.Set(func() { reach.Copies = 2 })
 	badge("on_n_boxes")
-	reach.Order(b.Flow.Overlay.Answered())
+	reach.Order(b.Ledger.Flow.Overlay.Answered())
 	badge("returned")
 	c.live(b)
 	c.everywhere()
@@ -68,11 +68,11 @@ func TestAnOfferSaysWhetherItArrived(t *testing.T) {
 	t.Parallel()
 	c, _, a, _ := federation(t)
 	reach := &fixture.Reach{Copies: 1}
-	a.ConnectReach(reach)
+	a.Ledger.ConnectReach(reach)
 	r := c.offered(a, other)
 	for _, applied := range []uint64{0, uint64(len(c.Batches))} {
 		reach.Set(func() { reach.AppliedTo = applied })
-		seen, err := a.View(a.people["duty"], r.ID)
+		seen, err := a.Views.Page(a.people["duty"], r.ID)
 		if err != nil || seen.OfferedTo == "" || seen.Badge.Code != "offered" || seen.Badge.Arrived != (applied > 0) {
 			t.Errorf("applied up to %d: %+v %v", applied, seen.Badge, err)
 		}

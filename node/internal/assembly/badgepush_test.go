@@ -42,12 +42,12 @@ func TestStreamsTellHowFarThingsGot(t *testing.T) {
 	t.Parallel()
 	c, _, a, _ := federation(t)
 	reach := &fixture.Reach{Copies: 1}
-	a.ConnectReach(reach)
+	a.Ledger.ConnectReach(reach)
 	var line atomic.Pointer[countylink.CountyLink]
 	line.Store(&countylink.CountyLink{})
-	a.ConnectCounty(func() (countylink.CountyLink, bool) { return *line.Load(), true })
+	a.Files.ConnectCounty(func() (countylink.CountyLink, bool) { return *line.Load(), true })
 	r := a.step("duty", a.reportHere("路灯不亮"), "accept", matter.Input{})
-	events, leave := a.Subscribe()
+	events, leave := a.Ledger.Subscribe()
 	defer leave()
 	a.heardUntil(events, ledger.Event.IsLine) // whoever comes is told
 	becomes := func(want string, how func()) {
@@ -62,12 +62,12 @@ func TestStreamsTellHowFarThingsGot(t *testing.T) {
 		t.Errorf("at first: %s", got)
 	}
 	becomes("on_n_boxes", func() { reach.Set(func() { reach.Copies = 3 }) })
-	becomes("county_log", func() { reach.Order(a.Flow.Overlay.Answered()) })
+	becomes("county_log", func() { reach.Order(a.Ledger.Flow.Overlay.Answered()) })
 	becomes("county_log", func() { c.live(a); c.everywhere() }) // it has its place
 	line.Store(&countylink.CountyLink{Halted: true})
 	a.heardUntil(events, ledger.Event.IsLine)
 	line.Store(&countylink.CountyLink{Halted: true, Boxes: []envelope.Hash{{1}}})
 	a.heardUntil(events, func(e ledger.Event) bool {
-		return e.Kind == records.KindCounty && a.OnWall(e) && a.MayHear(a.people["duty"], e)
+		return e.Kind == records.KindCounty && a.Views.OnWall(e) && a.Views.MayHear(a.people["duty"], e)
 	})
 }

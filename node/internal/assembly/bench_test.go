@@ -22,7 +22,7 @@ func createMany(b *testing.B, box *testBox, clients, n int) {
 		work.Go(func() {
 			for i := range jobs {
 				in := matter.Input{Fields: map[string]any{"title": fmt.Sprintf("第%d件", i), "type": "01", "village": village}}
-				if _, err := box.Create(context.Background(), box.people["duty"], "event", "", in); err != nil {
+				if _, err := box.Matters.Create(context.Background(), box.people["duty"], "event", "", in); err != nil {
 					b.Error(err)
 				}
 			}
@@ -53,7 +53,7 @@ func BenchmarkView(b *testing.B) {
 	r := box.report("duty", "读取")
 	box.check()
 	for b.Loop() {
-		if _, err := box.View(box.people["duty"], r.ID); err != nil {
+		if _, err := box.Views.Page(box.people["duty"], r.ID); err != nil {
 			b.Fatal(err)
 		}
 	}
@@ -120,7 +120,7 @@ func BenchmarkImport(b *testing.B) {
 				}
 				caller := box.people[who]
 				if who == "" {
-					caller = box.Technician()
+					caller = box.Matters.Technician()
 				}
 				job, err := box.System.Lists.BeginImport(caller, list, "a.csv", []byte(file.String()))
 				if err == nil {

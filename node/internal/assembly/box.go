@@ -7,15 +7,24 @@ import (
 	"time"
 
 	"github.com/fengqiao/fengqiao/node/internal/app"
+	"github.com/fengqiao/fengqiao/node/internal/core/custody"
+	"github.com/fengqiao/fengqiao/node/internal/core/files"
 	"github.com/fengqiao/fengqiao/node/internal/core/jobs"
 	"github.com/fengqiao/fengqiao/node/internal/core/ledger"
+	"github.com/fengqiao/fengqiao/node/internal/core/lookup"
+	"github.com/fengqiao/fengqiao/node/internal/core/matter"
 	"github.com/fengqiao/fengqiao/node/internal/core/view"
 	"github.com/fengqiao/fengqiao/node/internal/lib/errs"
 )
 
 // Box is the core of one running box, with its system services and features.
 type Box struct {
-	*view.Views
+	Ledger  *ledger.Ledger
+	Lookup  *lookup.Lookup
+	Custody *custody.Custody
+	Files   *files.Files
+	Matters *matter.Matters
+	Views   *view.Views
 
 	System   System
 	Features Features
@@ -32,14 +41,14 @@ func Of(box Handle) *Box { return box.inside() }
 
 // newBox assembles a box without touching its directory.
 func newBox(o ledger.Options) *Box {
-	b := &Box{Views: newCore(o)}
-	ofLayers := b.Added.Jobs.Len()
+	b := newCore(o)
+	coreJobs := b.Ledger.Added.Jobs.Len()
 	b.addParts()
-	if o.Offline { // the layers keep the box's own files; whatever reaches outside is an ability's
-		b.Added.Jobs.Truncate(ofLayers)
+	if o.Offline { // The core's jobs keep the box's own files. Whatever reaches outside is a feature's.
+		b.Ledger.Added.Jobs.Truncate(coreJobs)
 	}
-	b.Added.Health = append(b.Added.Health, b.RegainedCheck, b.jobsCheck)
-	b.Added.Jobs.Add(
+	b.Ledger.Added.Health = append(b.Ledger.Added.Health, b.Ledger.RegainedCheck, b.jobsCheck)
+	b.Ledger.Added.Jobs.Add(
 		jobs.Job{Name: "migrations", InTrial: true, Every: time.Minute, Run: b.migrate},
 		jobs.Job{Name: "disk.reserve", InTrial: true, Every: ledger.TendEvery, Run: b.tend},
 		jobs.Job{Name: "journal.archive", InTrial: true, Every: time.Hour, Run: b.housekeep},
@@ -53,42 +62,42 @@ func newBox(o ledger.Options) *Box {
 func Open(o ledger.Options) (*Box, error) { return start(newBox(o)) }
 
 func start(b *Box) (*Box, error) {
-	if err := b.Load(); err != nil {
-		return nil, errors.Join(err, b.CloseFiles())
+	if err := b.Ledger.Load(); err != nil {
+		return nil, errors.Join(err, b.Ledger.CloseFiles())
 	}
-	if err := b.TellClock(); err != nil {
-		return nil, errors.Join(err, b.CloseFiles())
+	if err := b.Ledger.TellClock(); err != nil {
+		return nil, errors.Join(err, b.Ledger.CloseFiles())
 	}
 	b.System.Upkeep.JudgeClock()
-	b.Lifecycle.Started = time.Now()
-	go b.Writer.Run()
-	go b.Carry()
-	if b.Opts.Still {
+	b.Ledger.Lifecycle.Started = time.Now()
+	go b.Ledger.Writer.Run()
+	go b.Ledger.Carry()
+	if b.Ledger.Opts.Still {
 		return b, nil
 	}
 	if err := b.settle(context.Background()); err != nil {
-		return nil, errors.Join(err, b.Close())
+		return nil, errors.Join(err, b.Ledger.Close())
 	}
-	b.Added.Jobs.Start(b.Lifecycle.Closing)
+	b.Ledger.Added.Jobs.Start(b.Ledger.Lifecycle.Closing)
 	return b, nil
 }
 
 // settle writes what a start owes. On a full disk the box reads on, and
 // does it later.
 func (b *Box) settle(ctx context.Context) error {
-	err := b.Between(ctx, (*ledger.Writer).ReissueLost)
+	err := b.Ledger.Between(ctx, (*ledger.Writer).ReissueLost)
 	if err == nil {
-		err = b.AdoptDefinitions(ctx)
+		err = b.Matters.AdoptDefinitions(ctx)
 	}
-	if err == nil && b.InCounty() {
-		err = b.RestatePolicy(ctx)
+	if err == nil && b.Ledger.InCounty() {
+		err = b.Ledger.RestatePolicy(ctx)
 	}
 	if err == nil {
 		err = b.System.Lists.SettleImports(ctx)
 	}
-	b.Lifecycle.Unsettled.Store(err != nil)
+	b.Ledger.Lifecycle.Unsettled.Store(err != nil)
 	if errors.Is(err, errs.ErrFull) || errors.Is(err, errs.ErrBehind) {
-		b.Log.Warn("the disk is full, the start is finished later", "err", err)
+		b.Ledger.Log.Warn("the disk is full, the start is finished later", "err", err)
 		return nil
 	}
 	return err
@@ -96,11 +105,11 @@ func (b *Box) settle(ctx context.Context) error {
 
 // tend keeps the ballast and finishes a start that found no room.
 func (b *Box) tend(ctx context.Context) error {
-	if err := b.Storage.Space.Tend(); err != nil || b.Storage.Space.Take(0) != nil {
+	if err := b.Ledger.Storage.Space.Tend(); err != nil || b.Ledger.Storage.Space.Take(0) != nil {
 		return err
 	}
-	if !b.Lifecycle.Unsettled.Load() {
-		return b.FollowLevel(ctx)
+	if !b.Ledger.Lifecycle.Unsettled.Load() {
+		return b.Matters.FollowLevel(ctx)
 	}
 	if !b.System.Lists.ImportJobs.Running.TryLock() {
 		return nil // it would be taken for one that a crash cut off, and undone

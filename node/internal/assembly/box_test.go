@@ -137,8 +137,8 @@ func (b *testBox) openAs(o ledger.Options) {
 	o.Dir, o.Clock, o.Fatal, o.Marks = b.dir, b.clock, func(err error) { b.t.Error(err) }, cmp.Or(o.Marks, &smallMarks)
 	o.ManualJobs = !b.freeJobs
 	box := newBox(o)
-	box.Added.Lists = append(box.Added.Lists, b.lists...)
-	box.Added.Jobs.Add(b.jobs...)
+	box.Ledger.Added.Lists = append(box.Ledger.Added.Lists, b.lists...)
+	box.Ledger.Added.Jobs.Add(b.jobs...)
 	box, err := start(box)
 	if err != nil {
 		b.t.Fatal(err)
@@ -154,8 +154,8 @@ func (b *testBox) openAs(o ledger.Options) {
 func (b *testBox) idle() {
 	b.t.Helper()
 	// On a busy machine one transaction can take longer than a reader waits for it.
-	fixture.Until(b.t, "the store stays behind", func() bool { return !errors.Is(b.Settled(context.Background()), errs.ErrBehind) })
-	if err := b.Added.Jobs.RunUntilIdle(context.Background()); err != nil {
+	fixture.Until(b.t, "the store stays behind", func() bool { return !errors.Is(b.Ledger.Sync(context.Background()), errs.ErrBehind) })
+	if err := b.Ledger.Added.Jobs.RunUntilIdle(context.Background()); err != nil {
 		b.t.Fatal(err)
 	}
 }
@@ -163,7 +163,7 @@ func (b *testBox) idle() {
 // runNow runs one job, whether it is due or not.
 func (b *testBox) runNow(job string) {
 	b.t.Helper()
-	if err := b.Added.Jobs.RunNow(context.Background(), job); err != nil {
+	if err := b.Ledger.Added.Jobs.RunNow(context.Background(), job); err != nil {
 		b.t.Fatal(err)
 	}
 }
@@ -182,7 +182,7 @@ func (b *testBox) close() {
 		return
 	}
 	b.reach(func() { b.away = true })
-	if err := b.Box.Close(); err != nil {
+	if err := b.Box.Ledger.Close(); err != nil {
 		b.t.Error(err)
 	}
 	b.Box = nil
@@ -190,12 +190,12 @@ func (b *testBox) close() {
 
 func (b *testBox) check() {
 	b.t.Helper()
-	if err := b.Settled(context.Background()); err != nil {
+	if err := b.Ledger.Sync(context.Background()); err != nil {
 		b.t.Fatal(err)
 	}
-	b.Flow.Deriving.Lock() // what is erased is written over meanwhile
-	defer b.Flow.Deriving.Unlock()
-	report, err := b.Store.Check(context.Background(), b.Derive, nil)
+	b.Ledger.Flow.Deriving.Lock() // what is erased is written over meanwhile
+	defer b.Ledger.Flow.Deriving.Unlock()
+	report, err := b.Ledger.Store.Check(context.Background(), b.Ledger.Derive, nil)
 	if err := errors.Join(err, b.System.Upkeep.CheckOrder(context.Background())); err != nil || len(report.Problems) > 0 {
 		b.t.Fatalf("check: %v %v", err, report.Problems)
 	}
@@ -208,7 +208,7 @@ func TestEventWalksFromVillageToClose(t *testing.T) {
 	if r.Number == "" || r.State != "reported" && r.State != "accepted" {
 		t.Fatalf("number %q, state %s", r.Number, r.State)
 	}
-	view, err := b.View(b.people["duty"], r.ID)
+	view, err := b.Views.Page(b.people["duty"], r.ID)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -231,7 +231,7 @@ func TestRestartKeepsEverything(t *testing.T) {
 	b.close()
 	b.open()
 	for _, id := range ids {
-		view, err := b.View(b.people["duty"], id)
+		view, err := b.Views.Page(b.people["duty"], id)
 		if err != nil || view.Title != "占道经营" {
 			t.Fatalf("%s: %q %v", id, view.Title, err)
 		}
@@ -250,7 +250,7 @@ func TestLostStoreIsRebuilt(t *testing.T) {
 	r := b.report("duty", "河道垃圾")
 	number := r.Number
 	b.check()
-	digest, err := b.Store.Digest()
+	digest, err := b.Ledger.Store.Digest()
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -265,11 +265,11 @@ func TestLostStoreIsRebuilt(t *testing.T) {
 		_, err := os.Stat(file + ".old")
 		return errors.Is(err, fs.ErrNotExist)
 	})
-	again, err := b.Store.Digest()
+	again, err := b.Ledger.Store.Digest()
 	if err != nil || string(again) != string(digest) {
 		t.Fatalf("the rebuilt store differs (%v)", err)
 	}
-	found, err := b.Record(r.ID)
+	found, err := b.Ledger.Record(r.ID)
 	if err != nil || found.Number != number {
 		t.Fatalf("number %q, want %q (%v)", found.Number, number, err)
 	}
@@ -281,22 +281,22 @@ func TestIdempotencyKey(t *testing.T) {
 	c := b.people["duty"]
 	c.Key = "key-1"
 	in := matter.Input{Fields: map[string]any{"title": "一件事", "type": "01", "village": village}}
-	first, err := b.Create(context.Background(), c, "event", "", in)
+	first, err := b.Matters.Create(context.Background(), c, "event", "", in)
 	if err != nil {
 		t.Fatal(err)
 	}
-	second, err := b.Create(context.Background(), c, "event", "", in)
+	second, err := b.Matters.Create(context.Background(), c, "event", "", in)
 	if err != nil || second.ID != first.ID {
 		t.Fatalf("replay gave %v, %v", second, err)
 	}
 	in.Fields["title"] = "另一件事"
-	if _, err := b.Create(context.Background(), c, "event", "", in); !errors.Is(err, errs.ErrKeyReused) {
+	if _, err := b.Matters.Create(context.Background(), c, "event", "", in); !errors.Is(err, errs.ErrKeyReused) {
 		t.Fatalf("another body under the same key: %v", err)
 	}
 	b.close()
 	b.open()
 	in.Fields["title"] = "一件事"
-	third, err := b.Create(context.Background(), c, "event", "", in)
+	third, err := b.Matters.Create(context.Background(), c, "event", "", in)
 	if err != nil || third.ID != first.ID {
 		t.Fatalf("after a restart: %v, %v", third, err)
 	}
@@ -311,7 +311,7 @@ func TestTwoOfficersOnOneRecord(t *testing.T) {
 		Inputs: map[string]any{"reason": firstCode(t, b, "amend_reason")},
 	}
 	b.step("duty", r, "amend", amend)
-	_, err := b.Step(context.Background(), b.people["duty"], r.ID, "amend", lookup.Version(r), amend)
+	_, err := b.Matters.Step(context.Background(), b.people["duty"], r.ID, "amend", lookup.Version(r), amend)
 	var changed *errs.Changed
 	if !errors.As(err, &changed) {
 		t.Fatalf("second officer: %v", err)
@@ -320,7 +320,7 @@ func TestTwoOfficersOnOneRecord(t *testing.T) {
 
 func firstCode(t *testing.T, b *testBox, table string) string {
 	t.Helper()
-	tab, ok := b.Kinds.Embedded.Table(table)
+	tab, ok := b.Ledger.Kinds.Embedded.Table(table)
 	if !ok {
 		t.Fatalf("no table %s", table)
 	}
@@ -337,14 +337,14 @@ func TestBadInputIsNamed(t *testing.T) {
 	}
 	for path, v := range cases {
 		fields := map[string]any{"title": "事", "type": "01", "village": village, path: v}
-		_, err := b.Create(context.Background(), b.people["duty"], "event", "", matter.Input{Fields: fields})
+		_, err := b.Matters.Create(context.Background(), b.people["duty"], "event", "", matter.Input{Fields: fields})
 		var wrong *errs.InputError
 		if !errors.As(err, &wrong) || wrong.Fields[0].Path != path || wrong.Fields[0].Message.ZH == "" || wrong.Fields[0].Message.EN == "" {
 			t.Errorf("%s: %v", path, err)
 		}
 	}
 	future := map[string]any{"title": "事", "type": "01", "village": village, "occurred_at": b.clock.now.Load() + 3*86400_000}
-	_, err := b.Create(context.Background(), b.people["duty"], "event", "", matter.Input{Fields: future})
+	_, err := b.Matters.Create(context.Background(), b.people["duty"], "event", "", matter.Input{Fields: future})
 	if !fixture.RefusedAs(err, "occurred_at: in_future") {
 		t.Errorf("a date in the future was accepted: %v", err)
 	}
@@ -357,14 +357,14 @@ func TestRecordOfAnotherTownshipIsUnknown(t *testing.T) {
 	foreign := policy.Caller{
 		Subject: domain.Subject{User: matter.NewRecordID(), Grants: []domain.Grant{{Role: domain.RoleDutyOfficer, Organisation: other}}},
 	}
-	if _, err := b.View(foreign, r.ID); !errors.Is(err, errs.ErrNotFound) {
+	if _, err := b.Views.Page(foreign, r.ID); !errors.Is(err, errs.ErrNotFound) {
 		t.Fatalf("foreign reader: %v", err)
 	}
-	page, err := b.Records(context.Background(), foreign, view.Query{Limit: 50})
+	page, err := b.Views.Query(context.Background(), foreign, view.Query{Limit: 50})
 	if err != nil || len(page.Items) != 0 {
 		t.Fatalf("foreign list: %v %v", page.Items, err)
 	}
-	page, err = b.Records(context.Background(), b.people["duty"], view.Query{Limit: 50})
+	page, err = b.Views.Query(context.Background(), b.people["duty"], view.Query{Limit: 50})
 	if err != nil || len(page.Items) != 1 {
 		t.Fatalf("own list: %d %v", len(page.Items), err)
 	}
@@ -377,10 +377,10 @@ func TestMemoryIsGivenBackOnceAfterWork(t *testing.T) {
 	debug.FreeOSMemory() // what other tests left is more than ample
 	ctx := context.Background()
 	given := 0
-	look := b.GiveBack(func() { given++ })
+	look := b.Ledger.GiveBack(func() { given++ })
 	looked := func(what string, want int) {
 		t.Helper()
-		if err := b.Settled(ctx); err != nil {
+		if err := b.Ledger.Sync(ctx); err != nil {
 			t.Fatal(err)
 		}
 		if err := look(ctx); err != nil || given != want {
@@ -406,13 +406,13 @@ func TestMemoryIsGivenBackOnceAfterWork(t *testing.T) {
 func TestPausedProcessIsNoHangingDisk(t *testing.T) {
 	t.Parallel()
 	b := newBox(ledger.Options{Stall: time.Hour}) // no timer fires by itself
-	c := b.Stalled("journal")
+	c := b.Ledger.Stalled("journal")
 	for n := range diskspace.Moments {
 		if last := n == diskspace.Moments-1; c.Passed(time.Hour) != last {
 			t.Fatalf("moment %d of %d", n+1, diskspace.Moments)
 		}
 	}
-	c = b.Stalled("journal")
+	c = b.Ledger.Stalled("journal")
 	for range diskspace.Moments - 1 {
 		c.Passed(time.Hour)
 	}

@@ -33,11 +33,11 @@ func TestLaterWorkYields(t *testing.T) {
 	}{{0, 0, 0}, {0, 1, ledger.PeopleFirst}, {5000, 0, 0}, {5000, 1, ledger.CountyFirst}} {
 		synctest.Test(t, func(t *testing.T) {
 			b := newBox(ledger.Options{})
-			b.Flow.Overlay = ledger.NewOverlay(0)
-			b.Flow.Overlay.Waiting = c.lag
-			b.ConnectCounty(func() (countylink.CountyLink, bool) { return countylink.CountyLink{In: c.in}, true })
+			b.Ledger.Flow.Overlay = ledger.NewOverlay(0)
+			b.Ledger.Flow.Overlay.Waiting = c.lag
+			b.Files.ConnectCounty(func() (countylink.CountyLink, bool) { return countylink.CountyLink{In: c.in}, true })
 			start := time.Now()
-			if b.Quiet(t.Context()); time.Since(start) != c.want {
+			if b.Ledger.Yield(t.Context()); time.Since(start) != c.want {
 				t.Errorf("%d to come, %d not in the store: it waits %s", c.in, c.lag, time.Since(start))
 			}
 		})
@@ -49,10 +49,10 @@ func TestLaterWorkWaitsBetweenPartsOfTheOrder(t *testing.T) {
 	t.Parallel()
 	synctest.Test(t, func(t *testing.T) {
 		b := newBox(ledger.Options{})
-		b.Flow.Overlay = ledger.NewOverlay(0)
-		b.ConnectCounty(func() (countylink.CountyLink, bool) { return countylink.CountyLink{In: 5000, Left: time.Minute}, true })
+		b.Ledger.Flow.Overlay = ledger.NewOverlay(0)
+		b.Files.ConnectCounty(func() (countylink.CountyLink, bool) { return countylink.CountyLink{In: 5000, Left: time.Minute}, true })
 		start := time.Now()
-		if b.Quiet(t.Context()); time.Since(start) != time.Second {
+		if b.Ledger.Yield(t.Context()); time.Since(start) != time.Second {
 			t.Errorf("it waits %s for a part that does not come", time.Since(start))
 		}
 	})
@@ -69,7 +69,7 @@ func (b *testBox) shown() string {
 		{State: "closed"}, {Open: true}, {From: 1, Open: true}} {
 		for _, who := range []string{"duty", "station", "cadre"} {
 			for q.Limit, q.Cursor = 7, ""; ; {
-				page, err := b.Records(context.Background(), b.people[who], q)
+				page, err := b.Views.Query(context.Background(), b.people[who], q)
 				if err != nil {
 					b.t.Fatal(err)
 				}
@@ -83,7 +83,7 @@ func (b *testBox) shown() string {
 		}
 	}
 	for _, counter := range []string{"s", "d", "y", "x", "xo", "ho", "vo", "vd", "due", "card"} {
-		err := b.Store.EachPrefix([]byte(counter+"\x00"), func(key []byte, n int64) error {
+		err := b.Ledger.Store.EachPrefix([]byte(counter+"\x00"), func(key []byte, n int64) error {
 			out = append(out, fmt.Sprintf("%x %d", key, n))
 			return nil
 		})
@@ -99,7 +99,7 @@ func (b *testBox) shown() string {
 	if err != nil {
 		b.t.Fatal(err)
 	}
-	text, err := json.Marshal(append(out, wall, similar, b.Figures().Records))
+	text, err := json.Marshal(append(out, wall, similar, b.Ledger.Figures().Records))
 	if err != nil {
 		b.t.Fatal(err)
 	}
@@ -149,16 +149,16 @@ func TestStartServesWhatTheStoreLacks(t *testing.T) {
 	}
 	b.check()
 	behind := filepath.Join(t.TempDir(), "store.db")
-	if err := b.Store.Copy(behind); err != nil {
+	if err := b.Ledger.Store.Copy(behind); err != nil {
 		t.Fatal(err)
 	}
 	b.work(before)
-	if err := b.Supervise(context.Background()); err != nil {
+	if err := b.Matters.Supervise(context.Background()); err != nil {
 		t.Fatal(err)
 	}
 	want := b.shown()
 	b.check()
-	records, audited := b.journalAndStore(), b.Storage.Audit.Head()
+	records, audited := b.journalAndStore(), b.Ledger.Storage.Audit.Head()
 	b.close()
 	if err := os.Rename(behind, filepath.Join(b.dir, "store.db")); err != nil {
 		t.Fatal(err)
@@ -170,7 +170,7 @@ func TestStartServesWhatTheStoreLacks(t *testing.T) {
 	started := make(chan struct{}, 1)
 	b.openAs(ledger.Options{Part: 12, Carrying: func() { ledger.Signal(started); <-turns }})
 	transactions := 0
-	for through, staged := b.Flow.Carrier.Counts(); through < staged; through, staged = b.Flow.Carrier.Counts() {
+	for through, staged := b.Ledger.Flow.Carrier.Counts(); through < staged; through, staged = b.Ledger.Flow.Carrier.Counts() {
 		select {
 		case <-started:
 			transactions++
@@ -198,8 +198,8 @@ func TestStartServesWhatTheStoreLacks(t *testing.T) {
 		t.Error("what was carried in differs")
 	}
 	// The one new entry is the first look-up of the telephone after the start.
-	if kept, err := b.Storage.Audit.Has(audited); !kept || b.Storage.Audit.Head().Seq != audited.Seq+1 {
-		t.Errorf("the audit went from %v to %v (%v)", audited, b.Storage.Audit.Head(), err)
+	if kept, err := b.Ledger.Storage.Audit.Has(audited); !kept || b.Ledger.Storage.Audit.Head().Seq != audited.Seq+1 {
+		t.Errorf("the audit went from %v to %v (%v)", audited, b.Ledger.Storage.Audit.Head(), err)
 	}
 }
 
@@ -219,7 +219,7 @@ func TestListsShowWhatIsAnswered(t *testing.T) {
 	for n := range 40 { // each list stages one batch
 		b.clock.advance(time.Second)
 		r := b.report("duty", "刚报的事")
-		page, err := b.Records(context.Background(), b.people["duty"], view.Query{Queue: "incoming", Limit: 50})
+		page, err := b.Views.Query(context.Background(), b.people["duty"], view.Query{Queue: "incoming", Limit: 50})
 		if err != nil || len(page.Items) != n+1 || page.Items[0].Record.ID != r.ID {
 			t.Fatalf("%d of %d records, first %v (%v)", len(page.Items), n+1, page.Items, err)
 		}
@@ -229,7 +229,7 @@ func TestListsShowWhatIsAnswered(t *testing.T) {
 	}
 	ctx, cancel := context.WithTimeout(context.Background(), 50*time.Millisecond)
 	defer cancel()
-	if b.Settled(ctx) == nil {
+	if b.Ledger.Sync(ctx) == nil {
 		t.Fatal("the file had everything: nothing was tried")
 	}
 	release()
@@ -258,16 +258,16 @@ func TestCarrierForgetsNothingNewer(t *testing.T) {
 	b.openAs(ledger.Options{Carrying: func() { started <- true; <-turns }})
 	r := b.report("duty", "刚报的事")
 	<-started
-	_, moved := b.Flow.Overlay.Lag()
+	_, moved := b.Ledger.Flow.Overlay.Lag()
 	after := b.step("duty", r, "accept", matter.Input{})
 	turns <- true
 	<-moved
-	if got, err := b.Record(r.ID); err != nil || lookup.Version(got) != lookup.Version(after) {
+	if got, err := b.Ledger.Record(r.ID); err != nil || lookup.Version(got) != lookup.Version(after) {
 		t.Fatalf("%s instead of %s (%v)", lookup.Version(got), lookup.Version(after), err)
 	}
 	release()
 	b.check()
-	if o := b.Flow.Overlay; len(o.Records)+len(o.Claims)+len(o.Keys)+len(o.Series)+len(o.Queue) > 0 {
+	if o := b.Ledger.Flow.Overlay; len(o.Records)+len(o.Claims)+len(o.Keys)+len(o.Series)+len(o.Queue) > 0 {
 		t.Errorf(
 			"left in memory: %d records, %d claims, %d keys, %d series, %d groups",
 			len(o.Records),
@@ -283,7 +283,7 @@ func TestCarrierForgetsNothingNewer(t *testing.T) {
 func TestQuietBoxGivesMemoryBack(t *testing.T) {
 	b := newTestBox(t)
 	b.check()
-	look := b.GiveBack(debug.FreeOSMemory)
+	look := b.Ledger.GiveBack(debug.FreeOSMemory)
 	for range 3 {
 		if err := look(context.Background()); err != nil {
 			t.Fatal(err)

@@ -68,7 +68,7 @@ func work(box *testBox, matters int) {
 				r := box.reportHere(fmt.Sprintf("第%d件", n))
 				for range 3 {
 					var err error
-					if r, err = box.Step(context.Background(), box.people["duty"], r.ID, "note", lookup.Version(r),
+					if r, err = box.Matters.Step(context.Background(), box.people["duty"], r.ID, "note", lookup.Version(r),
 						matter.Input{Note: "已到现场查看"}); err != nil {
 						box.t.Error(err)
 						return
@@ -83,13 +83,13 @@ func work(box *testBox, matters int) {
 // gather proposes what a box said in ranges as large as an outbox makes
 // them.
 func (c *county) gather(b *testBox) {
-	for c.propose(b, b.ID.Incarnation(), envelope.GatherOps-ledger.MaxGroupOps/4) > 0 {
+	for c.propose(b, b.Ledger.ID.Incarnation(), envelope.GatherOps-ledger.MaxGroupOps/4) > 0 {
 	}
 }
 
 // catchUp applies the rest of the log in the parts that an engine gives.
 func (c *county) catchUp(b *testBox) {
-	for at := b.County.Place.Load().Index.N; at < uint64(len(c.Batches)); at = b.County.Place.Load().Index.N {
+	for at := b.Ledger.County.Place.Load().Index.N; at < uint64(len(c.Batches)); at = b.Ledger.County.Place.Load().Index.N {
 		c.apply(b, 8)
 	}
 }

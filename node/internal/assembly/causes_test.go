@@ -60,9 +60,9 @@ func TestAlarmEndsWithItsCause(t *testing.T) {
 			b.step("duty", r, "reject", matter.Input{Inputs: map[string]any{"reason": firstCode(t, b, "reject_reason")}, Note: "谎报"})
 		}, "cleared"},
 		"ended while the box was busy": {func(t *testing.T, b *testBox, r *domain.Record) {
-			d, err := b.DraftStep(b.people["duty"], r.ID, "accept", "", matter.Input{})
+			d, err := b.Matters.DraftStep(b.people["duty"], r.ID, "accept", "", matter.Input{})
 			if err == nil {
-				err = b.Do(context.Background(), func(t *matter.Turn) error { _, err := t.Decide(d, ""); return err })
+				err = b.Matters.Transact(context.Background(), func(t *matter.Turn) error { _, err := t.StageDraft(d, ""); return err })
 			}
 			if err != nil {
 				b.t.Fatal(err)
@@ -75,7 +75,7 @@ func TestAlarmEndsWithItsCause(t *testing.T) {
 			r := b.emergency()
 			b.clock.advance(time.Minute)
 			c.do(t, b, r)
-			ring, err := b.Record(matter.Alarm{Reason: "emergency", Record: r.ID}.ID())
+			ring, err := b.Ledger.Record(matter.Alarm{Reason: "emergency", Record: r.ID}.ID())
 			if err != nil || ring.State != c.state {
 				t.Fatalf("the alarm is %s, want %s: %v", ring.State, c.state, err)
 			}
@@ -94,9 +94,9 @@ func TestAcceptedEmergencyStaysInView(t *testing.T) {
 	t.Parallel()
 	ctx := context.Background()
 	for name, beside := range map[string]func(*testBox, envelope.RecordID) error{
-		"the box": func(b *testBox, _ envelope.RecordID) error { return b.Supervise(ctx) },
+		"the box": func(b *testBox, _ envelope.RecordID) error { return b.Matters.Supervise(ctx) },
 		"a colleague": func(b *testBox, ring envelope.RecordID) error {
-			_, err := b.Step(ctx, b.people["leader"], ring, "acknowledge", "", matter.Input{})
+			_, err := b.Matters.Step(ctx, b.people["leader"], ring, "acknowledge", "", matter.Input{})
 			if refusal := new(errs.Refusal); errors.As(err, &refusal) {
 				return nil
 			}
@@ -116,7 +116,7 @@ func TestAcceptedEmergencyStaysInView(t *testing.T) {
 				if err := <-done; err != nil {
 					t.Fatal(err)
 				}
-				if now, err := b.Record(ring); err != nil || now.State != "acknowledged" {
+				if now, err := b.Ledger.Record(ring); err != nil || now.State != "acknowledged" {
 					t.Fatalf("the alarm is %s: %v", now.State, err)
 				}
 			}
@@ -126,7 +126,7 @@ func TestAcceptedEmergencyStaysInView(t *testing.T) {
 
 func untilAccepted(b *testBox, id envelope.RecordID) error {
 	for b.t.Context().Err() == nil {
-		if r, err := b.Record(id); err != nil || r.State != "reported" {
+		if r, err := b.Ledger.Record(id); err != nil || r.State != "reported" {
 			return err
 		}
 		runtime.Gosched()
@@ -142,7 +142,7 @@ func TestAlarmNamesItsMatter(t *testing.T) {
 	r := b.emergency()
 	look := func(who, matter, place string, opens bool) {
 		t.Helper()
-		list, err := b.Alarms(b.people[who])
+		list, err := b.Views.Alarms(b.people[who])
 		if err != nil || len(list.Items) != 1 {
 			t.Fatalf("%+v %v", list, err)
 		}
@@ -153,10 +153,10 @@ func TestAlarmNamesItsMatter(t *testing.T) {
 	look("duty", "仓库起火", "枫源村", true)
 	b.clock.advance(time.Minute)
 	r = b.step("duty", r, "accept", matter.Input{Fields: map[string]any{"restricted": "minor"}})
-	def, _ := b.Policy.Load().Definition(r.Definition)
+	def, _ := b.Ledger.Policy.Load().Definition(r.Definition)
 	for _, who := range []string{"duty", "leader"} {
-		if domain.SightOf(b.Policy.Load(), b.people[who].Subject, def, r) > domain.SightNone {
-			look(who, r.Number+" "+b.Viewer(b.people[who]).FieldText(def, "type", "01"), "", true)
+		if domain.SightOf(b.Ledger.Policy.Load(), b.people[who].Subject, def, r) > domain.SightNone {
+			look(who, r.Number+" "+b.Views.For(b.people[who]).FieldText(def, "type", "01"), "", true)
 		} else {
 			look(who, "", "", false)
 		}
@@ -169,7 +169,7 @@ func TestCalledWhenAPageRang(t *testing.T) {
 	t.Parallel()
 	b := newTestBox(t)
 	now, _ := b.clock.Now()
-	_, err := b.Create(
+	_, err := b.Matters.Create(
 		context.Background(),
 		b.people["leader"],
 		records.KindShift,
@@ -183,13 +183,13 @@ func TestCalledWhenAPageRang(t *testing.T) {
 	r := b.emergency()
 	call := func() *api.Call {
 		t.Helper()
-		list, err := b.Alarms(b.people["duty"])
+		list, err := b.Views.Alarms(b.people["duty"])
 		if err != nil || len(list.Items) != 1 || list.Items[0].Call == nil {
 			t.Fatalf("%+v %v", list, err)
 		}
 		return list.Items[0].Call
 	}
-	ring, err := b.Record(matter.Alarm{Reason: "emergency", Record: r.ID}.ID())
+	ring, err := b.Ledger.Record(matter.Alarm{Reason: "emergency", Record: r.ID}.ID())
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -250,12 +250,12 @@ func TestEmergencyStaysOneNextDoor(t *testing.T) {
 	a.step("duty", r, "amend", grave)
 	c.live(a)
 	c.everywhere()
-	r, err := b.Record(r.ID)
+	r, err := b.Ledger.Record(r.ID)
 	if err != nil {
 		t.Fatal(err)
 	}
 	b.step("duty", r, "take_over", quoting(r))
-	list, err := b.Alarms(b.people["duty"])
+	list, err := b.Views.Alarms(b.people["duty"])
 	if err != nil || !slices.ContainsFunc(list.Items, func(a api.Alarm) bool { return a.Reason == "emergency" && a.State == "acknowledged" }) {
 		t.Errorf("%+v %v", list.Items, err)
 	}

@@ -82,43 +82,43 @@ func Check(ctx context.Context, dir string, o CheckOptions) (CheckReport, error)
 		r.problem(err)
 		return r, nil
 	}
-	r.problem(b.FollowDeadlines(ctx)) // What an earlier release or calendar gave would not fit.
-	p, err := b.Store.Position()
+	r.problem(b.Lookup.FollowDeadlines(ctx)) // What an earlier release or calendar gave would not fit.
+	p, err := b.Ledger.Store.Position()
 	r.problem(errors.Join(err, r.reaches(p.Incarnation, p.Seq)))
-	return r, errors.Join(b.checkStore(ctx, &r, o), b.Close())
+	return r, errors.Join(b.checkStore(ctx, &r, o), b.Ledger.Close())
 }
 
 // Check verifies the box while it works: everything that was answered when
 // it began. Imports and calendars wait for it.
 func (b *Box) Check(ctx context.Context, o CheckOptions) (CheckReport, error) {
 	var r CheckReport
-	if err := b.FollowDeadlines(ctx); err != nil { // What an earlier release or calendar gave would not fit.
+	if err := b.Lookup.FollowDeadlines(ctx); err != nil { // What an earlier release or calendar gave would not fit.
 		return r, err
 	}
-	b.Flow.Deriving.Lock()
-	defer b.Flow.Deriving.Unlock()
-	last := b.Flow.Overlay.Answered()
-	b.Storage.Segments.Lock()
-	err := r.checkFiles(ctx, b.Opts.Journals, b.JournalFiles(), b.Opts.Dir, b.ID, last, o.Progress)
-	b.Storage.Segments.Unlock()
+	b.Ledger.Flow.Deriving.Lock()
+	defer b.Ledger.Flow.Deriving.Unlock()
+	last := b.Ledger.Flow.Overlay.Answered()
+	b.Ledger.Storage.Segments.Lock()
+	err := r.checkFiles(ctx, b.Ledger.Opts.Journals, b.Ledger.JournalFiles(), b.Ledger.Opts.Dir, b.Ledger.ID, last, o.Progress)
+	b.Ledger.Storage.Segments.Unlock()
 	if err != nil {
 		return r, err
 	}
 	if last > 0 {
-		r.problem(r.reaches(b.ID.Incarnation(), last))
+		r.problem(r.reaches(b.Ledger.ID.Incarnation(), last))
 	}
 	for _, file := range r.damaged {
-		r.problem(b.Mend(file))
+		r.problem(b.Files.Mend(file))
 	}
 	result := "ok"
 	if err = b.checkStore(ctx, &r, o); len(r.Problems) > 0 {
 		result = "damage"
-		ledger.Signal(b.Patrols) // what is missing is fetched
+		ledger.Signal(b.Files.Patrols) // what is missing is fetched
 	}
 	if err == nil || len(r.Problems) > 0 {
 		err = errors.Join(err, b.System.Upkeep.NoteCheck(len(r.Problems) > 0))
 	}
-	return r, errors.Join(err, b.NoteFor(envelope.RecordID{}, audit.Entry{Action: "check", Result: result}))
+	return r, errors.Join(err, b.Ledger.AuditUser(envelope.RecordID{}, audit.Entry{Action: "check", Result: result}))
 }
 
 // checkFiles proves what can be read without the box.
@@ -147,17 +147,17 @@ func (r *CheckReport) checkFiles(
 }
 
 func (b *Box) checkStore(ctx context.Context, r *CheckReport, o CheckOptions) (err error) {
-	if err := b.CarriedIn(ctx); err != nil {
+	if err := b.Ledger.CarriedIn(ctx); err != nil {
 		return err
 	}
-	agreed, err := b.AgreedFiles()
+	agreed, err := b.Ledger.AgreedFiles()
 	if err == nil && agreed.Position != nil {
-		r.Agreed, err = b.Opts.Journals.CheckAgreed(agreed)
+		r.Agreed, err = b.Ledger.Opts.Journals.CheckAgreed(agreed)
 	}
 	r.problem(err)
-	r.Store, err = b.Store.Check(ctx, b.Derive, func(done, total int64) { o.Progress("store", done, total) })
+	r.Store, err = b.Ledger.Store.Check(ctx, b.Ledger.Derive, func(done, total int64) { o.Progress("store", done, total) })
 	r.Problems = append(r.Problems, r.Store.Problems...)
-	unfolded, foldsErr := b.Store.CheckFolds(ctx, b.untraced)
+	unfolded, foldsErr := b.Ledger.Store.CheckFolds(ctx, b.untraced)
 	r.Problems, err = append(r.Problems, unfolded...), errors.Join(err, foldsErr)
 	r.problem(b.missingBlobs(ctx, r))
 	r.problem(b.System.Upkeep.CheckOrder(ctx))
@@ -170,7 +170,7 @@ func (b *Box) checkStore(ctx context.Context, r *CheckReport, o CheckOptions) (e
 // untraced reports whether an operation on a record may be applied without an entry in its timeline.
 // A fact keeps only its newest write, and a kind or calendar that several boxes entered only the first.
 func (b *Box) untraced(r *domain.Record) bool {
-	def, known := b.Policy.Load().Definition(r.Definition)
+	def, known := b.Ledger.Policy.Load().Definition(r.Definition)
 	return r.IsFact() || known && def.Family == domain.FamilySettings
 }
 
@@ -188,13 +188,13 @@ func (b *Box) checkSealed(ctx context.Context, r *CheckReport, progress CheckPro
 	var from envelope.RecordID
 	for more := true; more; {
 		var err error
-		from, more, err = b.Store.EachRecord(from, 200, func(rec *domain.Record) error {
+		from, more, err = b.Ledger.Store.EachRecord(from, 200, func(rec *domain.Record) error {
 			for _, f := range ledger.AllSealed(rec) {
-				_, err := b.Open(rec, f)
+				_, err := b.Ledger.Open(rec, f)
 				r.opened(fmt.Sprintf("record %s, %s", rec.ID, f.Path), err)
 			}
 			for _, f := range rec.Files {
-				if !b.HasFile(f) { // missing, or not for this box
+				if !b.Files.Has(f) { // missing, or not for this box
 					continue
 				}
 				r.opened(fmt.Sprintf("attachment %x", f.Hash[1:]), b.proveFile(rec.ID, f))
@@ -223,11 +223,11 @@ func (r *CheckReport) opened(what string, err error) {
 
 // proveFile reads an attachment through its key.
 func (b *Box) proveFile(id envelope.RecordID, f domain.File) error {
-	key, err := b.ContentKey(id, f.Key)
+	key, err := b.Ledger.ContentKey(id, f.Key)
 	if err != nil {
 		return err
 	}
-	in, err := os.Open(b.BlobPath(f.Hash))
+	in, err := os.Open(b.Files.BlobPath(f.Hash))
 	if err != nil {
 		return err
 	}
@@ -361,21 +361,21 @@ func (r *CheckReport) checkBlobs(ctx context.Context, dir string, progress Check
 // missingBlobs finds attachments that the box should have and lacks. What
 // it never had is still on its way from another.
 func (b *Box) missingBlobs(ctx context.Context, r *CheckReport) error {
-	p := b.Policy.Load()
-	return b.EachFile(ctx, func(id envelope.RecordID) error {
-		rec, err := b.StoredRecord(id)
+	p := b.Ledger.Policy.Load()
+	return b.Files.EachRecord(ctx, func(id envelope.RecordID) error {
+		rec, err := b.Ledger.StoredRecord(id)
 		if err != nil {
 			return err
 		}
 		for _, f := range rec.Files {
-			if b.HasFile(f) || rec.FileLost(f.Hash) || !slices.Contains(b.ReplicaSet(p, rec, f), p.Box.Origin) {
+			if b.Files.Has(f) || rec.FileLost(f.Hash) || !slices.Contains(b.Files.ReplicaSet(p, rec, f), p.Box.Origin) {
 				continue
 			}
-			known, err := b.CopiesOf(f.Hash)
+			known, err := b.Files.CopiesOf(f.Hash)
 			if err != nil {
 				return err
 			}
-			elsewhere, err := b.FromElsewhere(f.Op)
+			elsewhere, err := b.Ledger.FromElsewhere(f.Op)
 			if err != nil {
 				return err
 			}

@@ -15,12 +15,12 @@ import (
 // Checklist says what the box needs before its first day, in the order in which it is best done.
 // Nobody ticks a line: each follows from what the box holds.
 func (b *Box) Checklist(county api.County, lang string) (api.Checklist, error) {
-	p, own := b.Policy.Load(), b.Organisation()
+	p, own := b.Ledger.Policy.Load(), b.Ledger.Organisation()
 	lastShift, err := roster.Of(b.app).Last(own)
 	if err != nil {
 		return api.Checklist{}, err
 	}
-	now, _ := b.Clock.Now()
+	now, _ := b.Ledger.Clock.Now()
 	year := time.UnixMilli(now).In(records.Local).Year()
 	_, holidays := p.Years[year]
 	displays, _ := b.Features.Wall.DisplaysHeard()
@@ -29,12 +29,12 @@ func (b *Box) Checklist(county api.County, lang string) (api.Checklist, error) {
 	var list api.Checklist
 	add := func(id string, done bool, role, page string, title, text domain.Text) {
 		list.Items = append(list.Items, api.ChecklistItem{
-			ID: id, Done: done, Title: title.In(lang), Text: text.In(lang), Role: role, Who: b.RoleName(role, lang), Page: page,
+			ID: id, Done: done, Title: title.In(lang), Text: text.In(lang), Role: role, Who: b.Lookup.RoleName(role, lang), Page: page,
 		})
 	}
 	const system, organisations = domain.RoleSystemAdmin, "admin/organisations"
 	say := health.Say
-	if b.IsCounty(own) {
+	if b.Lookup.IsCounty(own) {
 		add("divisions", len(units[domain.LevelTownship]) > 0, system, "admin/county", say("乡镇", "Townships"),
 			say("建立县级联网，填写乡镇的名称和代码，给它开入网码。",
 				"Make the county, then enter a township's name and code to give it a token."))
@@ -56,7 +56,7 @@ func (b *Box) Checklist(county api.County, lang string) (api.Checklist, error) {
 		say("没有放假安排，时限只能估算。联网的乡镇用县里的日历。", "Without them, deadlines are estimates. In a county, the county's calendar counts."))
 	add("backup", b.System.Upkeep.NightlyWorks(), system, "admin/health", say("每夜备份", "Nightly backup"),
 		say("插上卷标为 FENGQIAO 的备份盘，本机随即做第一份。", "Plug in a drive with the label FENGQIAO, and the box makes the first archive."))
-	if county.Joined || b.IsCounty(own) { // A township that works alone has no recovery code.
+	if county.Joined || b.Lookup.IsCounty(own) { // A township that works alone has no recovery code.
 		add("recovery", county.CodeVersion > 0, system, "admin/county", say("恢复码", "Recovery code"),
 			say("在县中心的机器上建立县级联网并打印恢复码。", "On the county's box, make the county and print its recovery code."))
 	}

@@ -42,7 +42,7 @@ func TestChecklistFollowsTheBox(t *testing.T) {
 	fixture.Must(t, err)
 	setPhone := func(code string) {
 		t.Helper()
-		_, err := b.Step(ctx, b.Technician(), b.Policy.Load().ByCode[code].Record, "amend", "",
+		_, err := b.Matters.Step(ctx, b.Matters.Technician(), b.Ledger.Policy.Load().ByCode[code].Record, "amend", "",
 			matter.Input{Fields: map[string]any{"phone": "12345"}})
 		fixture.Must(t, err)
 	}

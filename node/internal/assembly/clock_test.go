@@ -74,12 +74,12 @@ func TestClockAtBoot(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		_, q := box.Clock.Now()
+		_, q := box.Ledger.Clock.Now()
 		if q != want {
 			t.Errorf("set back %v while it was off: %v, want %v", back, q, want)
 		}
 		if want == envelope.TimeSuspect {
-			made, err := box.Create(
+			made, err := box.Matters.Create(
 				context.Background(),
 				b.people["duty"],
 				"event",
@@ -90,7 +90,7 @@ func TestClockAtBoot(t *testing.T) {
 				t.Errorf("a number %q is given while nobody knows the year (%v)", made.Number, err)
 			}
 		}
-		if err := box.Close(); err != nil {
+		if err := box.Ledger.Close(); err != nil {
 			t.Fatal(err)
 		}
 	}

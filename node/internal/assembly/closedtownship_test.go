@@ -13,7 +13,8 @@ func TestClosedTownshipWithADeadBox(t *testing.T) {
 	c, countyBox, a, b := federation(t)
 	r := a.submitted(a.reportFor(a, "撤并前上报的"))
 	c.heal()
-	_, err := countyBox.StepWith(t.Context(), countyBox.BoxCaller(), countyBox.Policy.Load().ByCode[township].Record, "retire", "",
+	_, err := countyBox.Matters.StepWith(t.Context(), countyBox.Ledger.OwnCaller(), countyBox.Ledger.Policy.Load().ByCode[township].Record,
+		"retire", "",
 		matter.Input{Inputs: map[string]any{"reason": "merged"}}, map[string]any{domain.InTo: other})
 	if err != nil {
 		t.Fatal(err)

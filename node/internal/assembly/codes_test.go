@@ -19,8 +19,9 @@ import (
 // typedCommittee makes the committee "01" through the API, with a mediator.
 func (b *testBox) typedCommittee() {
 	b.t.Helper()
-	in := api.OrganisationInput{Code: "01", Name: "调委会" + b.Organisation(), Level: "committee", Parent: b.Organisation(), Abbr: "调"}
-	if _, err := b.Features.MasterData.CreateOrganisation(b.t.Context(), b.Technician(), in); err != nil {
+	in := api.OrganisationInput{Code: "01", Name: "调委会" + b.Ledger.Organisation(), Level: "committee", Parent: b.Ledger.Organisation(),
+		Abbr: "调"}
+	if _, err := b.Features.MasterData.CreateOrganisation(b.t.Context(), b.Matters.Technician(), in); err != nil {
 		b.t.Fatal(err)
 	}
 	b.hireMediator()
@@ -33,14 +34,14 @@ func (b *testBox) hireMediator() {
 // presentMediator returns the mediator with the grants that the account has now, as a session does.
 func (b *testBox) presentMediator() policy.Caller {
 	c := b.people["mediator"]
-	c.Grants = b.Policy.Load().Accounts[c.User].Grants
+	c.Grants = b.Ledger.Policy.Load().Accounts[c.User].Grants
 	b.people["mediator"] = c
 	return c
 }
 
 func (b *testBox) disputeAt01(by policy.Caller) *domain.Record {
 	b.t.Helper()
-	r, err := b.Create(b.t.Context(), by, "mediation", "", matter.Input{Fields: map[string]any{
+	r, err := b.Matters.Create(b.t.Context(), by, "mediation", "", matter.Input{Fields: map[string]any{
 		"title": "排水纠纷", "type": "01", "source": "application", "committee": "01", "facts": "两家争执", "violence_check": "none",
 		"assigned":       []string{b.people["mediator"].User.String()},
 		"parties/0/name": "甲某某", "parties/0/role": "applicant", "parties/0/consent": "given",
@@ -59,28 +60,29 @@ func (b *testBox) acceptedAt01() *domain.Record {
 // hidesFromMediator checks both the page of a record and the filter of searches.
 func (b *testBox) hidesFromMediator(id envelope.RecordID) {
 	b.t.Helper()
-	r, err := b.Record(id)
+	r, err := b.Ledger.Record(id)
 	if err != nil {
 		b.t.Fatal(err)
 	}
-	p, who := b.Policy.Load(), b.presentMediator().Subject
+	p, who := b.Ledger.Policy.Load(), b.presentMediator().Subject
 	def, _ := p.Definition(r.Definition)
 	if domain.SightOf(p, who, def, r) != domain.SightNone || domain.ScopeOf(p, who, domain.SightSummary).Holds(domain.ScopeTerms(def, r)) {
-		b.t.Errorf("the mediator of %s sees a case of %s", b.Organisation(), r.Custodian)
+		b.t.Errorf("the mediator of %s sees a case of %s", b.Ledger.Organisation(), r.Custodian)
 	}
 }
 
 // keepsCommittee checks that the county has a case under the township's own committee, and that work and numbers go on.
 func (b *testBox) keepsCommittee(county *testBox, before *domain.Record) {
 	b.t.Helper()
-	r, err := county.Record(before.ID)
+	r, err := county.Ledger.Record(before.ID)
 	if err != nil {
 		b.t.Fatal(err)
 	}
-	if name := county.NameOf(r.Text("committee")); name != "调委会"+b.Organisation() || r.Number != before.Number || r.Text("type") != "01" {
+	if name := county.Lookup.NameOf(r.Text("committee")); name != "调委会"+b.Ledger.Organisation() || r.Number != before.Number ||
+		r.Text("type") != "01" {
 		b.t.Errorf("%s became %s of type %s at %s", before.Number, r.Number, r.Text("type"), name)
 	}
-	if next := b.acceptedAt01(); next.Custodian != b.Organisation() || !strings.HasSuffix(next.Number, "0002号") {
+	if next := b.acceptedAt01(); next.Custodian != b.Ledger.Organisation() || !strings.HasSuffix(next.Number, "0002号") {
 		b.t.Errorf("the next case is %s of %s", next.Number, next.Custodian)
 	}
 	b.step("mediator", r, "note", matter.Input{Note: "继续调解"})
@@ -107,8 +109,8 @@ func TestTwoTownshipsGiveOneCode(t *testing.T) {
 			b.keepsCommittee(county, second)
 			c.heal()
 			c.converged()
-			if county.Policy.Load().ByCode["01"] != nil || len(b.County.Undecided.List()) > 0 {
-				t.Errorf("the loose code came in, or conflicts are left: %v", b.County.Undecided.List())
+			if county.Ledger.Policy.Load().ByCode["01"] != nil || len(b.Ledger.County.Undecided.List()) > 0 {
+				t.Errorf("the loose code came in, or conflicts are left: %v", b.Ledger.County.Undecided.List())
 			}
 		})
 	}
@@ -117,16 +119,16 @@ func TestTwoTownshipsGiveOneCode(t *testing.T) {
 func TestAccusedUnitStaysAccusedAfterJoining(t *testing.T) {
 	c, county, a, _ := newTestCounty(t)
 	a.typedCommittee()
-	r, err := a.Create(t.Context(), a.people["duty"], "event", "register",
+	r, err := a.Matters.Create(t.Context(), a.people["duty"], "event", "register",
 		matter.Input{Fields: map[string]any{"title": "举报", "type": "01", "restricted": "informer", "accused": "01"}})
 	if err != nil {
 		t.Fatal(err)
 	}
 	c.join(county)
 	c.join(a)
-	protected, err := a.Record(r.ID)
+	protected, err := a.Ledger.Record(r.ID)
 	for _, r := range []*domain.Record{protected, r.Bare()} {
-		if accused, failed := a.AccusedOf(r); errors.Join(err, failed) != nil || !slices.Contains(accused, township+"_01") {
+		if accused, failed := a.Lookup.AccusedOf(r); errors.Join(err, failed) != nil || !slices.Contains(accused, township+"_01") {
 			t.Errorf("accused are %v: %v %v", accused, err, failed)
 		}
 	}
@@ -146,7 +148,7 @@ func TestCaseTooLargeToRestateSurvivesJoining(t *testing.T) {
 	c.join(a)
 	c.join(b)
 	c.heal()
-	if r, err := county.Record(large.ID); err != nil || len(r.Appended) < 15 || r.Text("committee") != "01" {
+	if r, err := county.Ledger.Record(large.ID); err != nil || len(r.Appended) < 15 || r.Text("committee") != "01" {
 		t.Fatalf("the county lacks some of the large case: %v", err)
 	}
 	a.hidesFromMediator(large.ID)
@@ -162,7 +164,7 @@ func TestUnitLostUnderAnEarlierReleaseIsRegained(t *testing.T) {
 	for _, box := range []*testBox{a, b} { // Release 35a668dc stored a code as it was given.
 		err := box.Ledger.Do(t.Context(), func(turn *ledger.Turn) error {
 			_, ref, _ := turn.Policy().Kind(records.KindOrganisation)
-			own := box.Organisation()
+			own := box.Ledger.Organisation()
 			_, err := turn.Stage(&envelope.Operation{Record: records.DivisionID("01"), Class: envelope.ClassA, Step: "create", Definition: ref,
 				Actor: envelope.Actor{Organisation: own, Role: domain.RoleTechnician},
 				Open:  map[string]any{"code": "01", "name": "调委会" + own, "level": "committee", "parent": own, "abbr": "调"}}, nil)
@@ -184,10 +186,10 @@ func TestUnitLostUnderAnEarlierReleaseIsRegained(t *testing.T) {
 	c.heal()
 	a.keepsCommittee(county, first)
 	b.keepsCommittee(county, vanished)
-	if r, err := county.Record(misfiled.ID); err != nil || r.Text("committee") != other+"_01" {
+	if r, err := county.Ledger.Record(misfiled.ID); err != nil || r.Text("committee") != other+"_01" {
 		t.Errorf("the misfiled case: %+v %v", r, err)
 	}
-	if len(a.RegainedCheck()) != 0 || len(b.RegainedCheck()) != 1 {
+	if len(a.Ledger.RegainedCheck()) != 0 || len(b.Ledger.RegainedCheck()) != 1 {
 		t.Error("the township that lost its unit is not the one that is told")
 	}
 }
@@ -217,7 +219,7 @@ func TestWrittenRightAfterJoiningIsKept(t *testing.T) {
 		return newMember(t, org+" before joining", org, level, spec)
 	}
 	c, county, a := newCounty(t), member("330681", domain.LevelCounty), member(township, domain.LevelTownship)
-	if err := a.ExpectLevel(3); err != nil {
+	if err := a.Ledger.ExpectLevel(3); err != nil {
 		t.Fatal(err)
 	}
 	c.join(county)
@@ -230,7 +232,7 @@ func TestWrittenRightAfterJoiningIsKept(t *testing.T) {
 	c.live(county)
 	a.step("duty", r, "note", matter.Input{Note: "补充一句"})
 	c.heal()
-	got, err := county.Record(r.ID)
+	got, err := county.Ledger.Record(r.ID)
 	if err != nil || !slices.ContainsFunc(got.Appended, func(e domain.Entry) bool { return e.Step == "note" }) {
 		t.Errorf("the county lacks the note: %v %v", c.verdicts(a), err)
 	}

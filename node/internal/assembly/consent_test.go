@@ -28,14 +28,14 @@ func TestErasingTakesTwoAndAWeek(t *testing.T) {
 	r := b.closed("误收的信息")
 	b.deputy()
 	b.step("leader", r, "erase", byRequest)
-	if _, err := b.Step(ctx, b.people["leader"], r.ID, "erase", "", byRequest); !fixture.RefusedAs(err, "second_person") {
+	if _, err := b.Matters.Step(ctx, b.people["leader"], r.ID, "erase", "", byRequest); !fixture.RefusedAs(err, "second_person") {
 		t.Errorf("one person twice: %v", err)
 	}
 	b.clock.advance(2 * matter.ErasingWait)
 	if b.afterWait(r).Erased {
 		t.Fatal("one person alone erased it")
 	}
-	view, err := b.View(b.people["deputy"], r.ID)
+	view, err := b.Views.Page(b.people["deputy"], r.ID)
 	if err != nil || view.Erasing == nil || !view.Erasing.MayAgree || view.Erasing.AskedBy != "测试leader" || view.Erasing.Note != "本人申请" {
 		t.Fatalf("%+v %v", view.Erasing, err)
 	}
@@ -56,7 +56,7 @@ func TestErasingIsStopped(t *testing.T) {
 	b := newTestBox(t)
 	r := b.closed("不应清除")
 	b.eraseBoth(r)
-	if _, err := b.Step(context.Background(), b.people["duty"], r.ID, records.StepStopErasing, "", matter.Input{}); !errors.Is(
+	if _, err := b.Matters.Step(context.Background(), b.people["duty"], r.ID, records.StepStopErasing, "", matter.Input{}); !errors.Is(
 		err,
 		errs.ErrForbidden,
 	) {
@@ -97,7 +97,7 @@ func TestErasingIsRefused(t *testing.T) {
 		if c.in.Note == "" {
 			step, c.in = "note", matter.Input{Note: "同意", Inputs: map[string]any{"step": "erase", "relation": records.ErasingAgreed}}
 		}
-		if _, err := b.Step(context.Background(), b.people["deputy"], c.r.ID, step, "", c.in); !fixture.RefusedAs(err, c.code) {
+		if _, err := b.Matters.Step(context.Background(), b.people["deputy"], c.r.ID, step, "", c.in); !fixture.RefusedAs(err, c.code) {
 			t.Errorf("%s: %v", name, err)
 		}
 	}
@@ -111,21 +111,21 @@ func TestErasingOutlastsWhatHappens(t *testing.T) {
 	b := newTestBox(t)
 	r := b.closed("待清除")
 	b.eraseBoth(r)
-	if _, err := b.System.People.Disable(context.Background(), b.Technician(), b.people["deputy"].User, false); err != nil {
+	if _, err := b.System.People.Disable(context.Background(), b.Matters.Technician(), b.people["deputy"].User, false); err != nil {
 		t.Fatal(err)
 	}
 	b.clock.advance(matter.ErasingWait)
 	if b.afterWait(r).Erased {
 		t.Fatal("erased although the second person is disabled")
 	}
-	if view, err := b.View(b.people["leader"], r.ID); err != nil || view.Erasing == nil || view.Erasing.AgreedBy != "" {
+	if view, err := b.Views.Page(b.people["leader"], r.ID); err != nil || view.Erasing == nil || view.Erasing.AgreedBy != "" {
 		t.Fatalf("%+v %v", view.Erasing, err)
 	}
 	delete(b.people, "deputy")
 	g := domain.Grant{Role: domain.RoleLeader, Organisation: township}
 	third, _, err := b.System.People.CreateAccount(
 		context.Background(),
-		b.Technician(),
+		b.Matters.Technician(),
 		policy.NewAccount{Username: "third01", Name: "镇长", Grants: []domain.Grant{g}},
 	)
 	if err != nil {
@@ -163,7 +163,7 @@ func TestWhoHearsOfErasing(t *testing.T) {
 		"who registered it": {b.people["duty"], true, false}, "the auditor": {auditor, true, false},
 		"anybody else": {b.people["cadre"], false, false},
 	} {
-		list, err := b.Erasings(c.who)
+		list, err := b.Views.Erasures(c.who)
 		if err != nil || len(list.Items) == 1 != c.hear {
 			t.Errorf("%s: %+v %v", name, list.Items, err)
 			continue

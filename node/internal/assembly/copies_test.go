@@ -21,7 +21,7 @@ const copiedName = "南宫小雨"
 func (b *testBox) readsCopy(who, id string) func() string {
 	return func() string {
 		rid, err := envelope.ParseRecordID(id)
-		page, failed := b.View(b.people[who], rid)
+		page, failed := b.Views.Page(b.people[who], rid)
 		if err != nil || failed != nil && !errors.Is(failed, errs.ErrNotFound) {
 			b.t.Fatal(err, failed)
 		}
@@ -53,7 +53,7 @@ var copyProbes = map[string]func(*testBox, *domain.Record) func() string{
 	},
 	"phones": func(b *testBox, r *domain.Record) func() string {
 		return func() string { // a phone keeps a matter until it hears of a change and asks again
-			if !b.MayHear(b.people["duty"], ledger.Event{Record: r.ID, Kind: r.Definition.ID}) {
+			if !b.Views.MayHear(b.people["duty"], ledger.Event{Record: r.ID, Kind: r.Definition.ID}) {
 				return copiedName
 			}
 			return b.readsCopy("duty", r.ID.String())()
@@ -61,7 +61,7 @@ var copyProbes = map[string]func(*testBox, *domain.Record) func() string{
 	},
 	"additions": func(b *testBox, r *domain.Record) func() string {
 		addition := intake.Addition{Key: "1", Step: intake.StepToldMore, Texts: []string{copiedName + "穿红衣服"}, Confidential: true}
-		held, err := intake.Of(b.Matters).Add(b.t.Context(), b.BoxCallerFor(township), b.must(r.ID), addition)
+		held, err := intake.Of(b.Matters).Add(b.t.Context(), b.Ledger.SystemCaller(township), b.must(r.ID), addition)
 		if err != nil {
 			b.t.Fatal(err)
 		}

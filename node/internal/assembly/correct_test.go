@@ -28,7 +28,7 @@ func TestClosedMatterIsCorrected(t *testing.T) {
 	before := r
 	view := func(who string) []string {
 		t.Helper()
-		v, err := b.View(b.people[who], r.ID)
+		v, err := b.Views.Page(b.people[who], r.ID)
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -50,7 +50,7 @@ func TestClosedMatterIsCorrected(t *testing.T) {
 	duty.Key = "again"
 	for range 2 { // the second is the first again
 		var err error
-		if r, err = b.Step(ctx, duty, r.ID, matter.StepCorrect, lookup.Version(before), in); err != nil {
+		if r, err = b.Matters.Step(ctx, duty, r.ID, matter.StepCorrect, lookup.Version(before), in); err != nil {
 			t.Fatalf("%v %+v", err, err)
 		}
 	}
@@ -62,7 +62,7 @@ func TestClosedMatterIsCorrected(t *testing.T) {
 		r.Definition != before.Definition {
 		t.Errorf("%+v", last)
 	}
-	v, err := b.View(b.people["duty"], r.ID)
+	v, err := b.Views.Page(b.people["duty"], r.ID)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -85,11 +85,11 @@ func TestClosedMatterIsCorrected(t *testing.T) {
 		"fields: nothing":  {Inputs: in.Inputs},
 		"x: unknown_field": {Fields: map[string]any{"x": 1}, Inputs: in.Inputs},
 	} {
-		if _, err := b.Step(ctx, b.people["duty"], r.ID, matter.StepCorrect, "", wrong); !fixture.RefusedAs(err, refusal) {
+		if _, err := b.Matters.Step(ctx, b.people["duty"], r.ID, matter.StepCorrect, "", wrong); !fixture.RefusedAs(err, refusal) {
 			t.Errorf("%v, want %s", err, refusal)
 		}
 	}
-	if _, err := b.Step(ctx, b.people["grid"], r.ID, matter.StepCorrect, "", in); !errors.Is(err, errs.ErrNotFound) {
+	if _, err := b.Matters.Step(ctx, b.people["grid"], r.ID, matter.StepCorrect, "", in); !errors.Is(err, errs.ErrNotFound) {
 		t.Errorf("a grid member corrects it: %v", err)
 	}
 	b.check()
@@ -102,14 +102,15 @@ func TestArchivedMatterIsCorrected(t *testing.T) {
 	b := newTestBox(t)
 	ctx := context.Background()
 	in := matter.Input{Fields: map[string]any{"title": "村口路灯"}, Inputs: map[string]any{"reason": "typo"}}
-	if _, err := b.Step(ctx, b.people["duty"], b.report("duty", "路灯").ID, matter.StepCorrect, "", in); !errors.Is(err, errs.ErrForbidden) {
+	if _, err := b.Matters.Step(ctx, b.people["duty"], b.report("duty", "路灯").ID, matter.StepCorrect, "", in); !errors.Is(err,
+		errs.ErrForbidden) {
 		t.Errorf("an open matter: %v", err)
 	}
 	r := b.closed("路灯")
 	r = b.step("duty", r, "archive", matter.Input{Fields: map[string]any{"retention": "y10"}})
 	b.clock.advance(time.Hour)
 	for who, refusal := range map[string]error{"station": errs.ErrNotFound, "cadre": errs.ErrNotFound, "leader": nil, "duty": nil} {
-		if _, err := b.Step(ctx, b.people[who], r.ID, matter.StepCorrect, "", in); !errors.Is(err, refusal) {
+		if _, err := b.Matters.Step(ctx, b.people[who], r.ID, matter.StepCorrect, "", in); !errors.Is(err, refusal) {
 			t.Errorf("%s: %v", who, err)
 		}
 	}

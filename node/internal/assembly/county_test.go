@@ -49,21 +49,21 @@ func (c *county) propose(b *testBox, incarnation uint32, n int) int {
 // live proposes all that a box said as a member.
 func (c *county) live(b *testBox) {
 	c.t.Helper()
-	for c.propose(b, b.ID.Incarnation(), 50) > 0 {
+	for c.propose(b, b.Ledger.ID.Incarnation(), 50) > 0 {
 	}
 }
 
 // seat moves a custodian's seat.
 func (c *county) seat(custodian string, to *testBox, term uint64) {
 	c.Control(
-		envelope.Control{Kind: envelope.ControlSeat, Seat: &envelope.Seating{Custodian: custodian, Origin: to.ID.Origin(), Term: term}},
+		envelope.Control{Kind: envelope.ControlSeat, Seat: &envelope.Seating{Custodian: custodian, Origin: to.Ledger.ID.Origin(), Term: term}},
 	)
 }
 
 // decide has a box draft a decision and puts it into the log.
 func (c *county) decide(b *testBox, who string, r *domain.Record, step string, in matter.Input) {
 	c.t.Helper()
-	command, err := b.Decide(context.Background(), b.people[who], r.ID, step, "", in)
+	command, err := b.Matters.DraftDecision(context.Background(), b.people[who], r.ID, step, "", in)
 	if err != nil {
 		c.t.Fatal(err)
 	}
@@ -120,7 +120,7 @@ func (c *county) verdicts(b *testBox) map[string]int {
 	for _, batch := range c.Batches {
 		for _, e := range batch.Entries {
 			if e.Op != nil {
-				v, _, _ := b.Store.Verdict(e.Op.ID())
+				v, _, _ := b.Ledger.Store.Verdict(e.Op.ID())
 				if v.Verdict.Code != envelope.Applied {
 					out[fmt.Sprintf("%s %s: %s/%s inc %d %v", v.Verdict.Code, v.Verdict.Reason, e.Op.Definition.ID, e.Op.Step,
 						e.Op.Incarnation, e.Op.Open["code"])]++
@@ -175,7 +175,7 @@ func TestBoxesThatWorkedAloneConverge(t *testing.T) {
 	t.Log(c.verdicts(a))
 	for _, r := range []*domain.Record{old, live, older} {
 		for i, box := range c.boxes {
-			if have, err := box.Record(r.ID); err != nil || have.State != r.State {
+			if have, err := box.Ledger.Record(r.ID); err != nil || have.State != r.State {
 				t.Errorf("box %d: %v, %v", i, have, err)
 			}
 		}
@@ -220,9 +220,9 @@ func viewsAreMadeAgain(t *testing.T, raised bool) {
 		case 2, 3:
 			c.anyStep(r, box, open[r.IntN(len(open))].ID)
 		case 4:
-			c.propose(box, box.ID.Incarnation(), 1+r.IntN(5))
+			c.propose(box, box.Ledger.ID.Incarnation(), 1+r.IntN(5))
 		case 5:
-			c.propose(box, box.ID.Federated()-1, 1+r.IntN(5))
+			c.propose(box, box.Ledger.ID.Federated()-1, 1+r.IntN(5))
 		case 6:
 			c.apply(box, 1+r.IntN(5))
 		case 7:
@@ -242,18 +242,18 @@ func viewsAreMadeAgain(t *testing.T, raised bool) {
 
 // anyStep takes a step that may well be refused.
 func (c *county) anyStep(r *rand.Rand, box *testBox, id envelope.RecordID) {
-	now, err := box.Record(id)
+	now, err := box.Ledger.Record(id)
 	if err != nil {
 		return
 	}
 	step, in := "accept", matter.Input{}
 	switch {
-	case now.Offer != nil && now.Offer.To == box.Organisation():
+	case now.Offer != nil && now.Offer.To == box.Ledger.Organisation():
 		step, in = "take_over", quoting(now)
 	case now.State == "accepted" && r.IntN(2) == 0:
-		step, in = "offer", offerTo(c.boxes[r.IntN(3)].Organisation())
+		step, in = "offer", offerTo(c.boxes[r.IntN(3)].Ledger.Organisation())
 	case r.IntN(4) == 0:
 		step, in = "note", matter.Input{Note: "在办"}
 	}
-	_, _ = box.Step(context.Background(), box.people["duty"], id, step, lookup.Version(now), in)
+	_, _ = box.Matters.Step(context.Background(), box.people["duty"], id, step, lookup.Version(now), in)
 }

@@ -89,29 +89,29 @@ func TestCutOffIsSaidWithItsTelephone(t *testing.T) {
 	_, top, a, _ := federation(t)
 	for code, phone := range map[string]string{"330681": "0575-87000001", township: "0575-87000002"} {
 		for _, b := range []*testBox{top, a} {
-			if o := b.Policy.Load().ByCode[code]; o != nil {
+			if o := b.Ledger.Policy.Load().ByCode[code]; o != nil {
 				o.Phone = phone
 			}
 		}
 	}
-	top.Lifecycle.Started = time.Now().Add(-time.Hour)
+	top.Ledger.Lifecycle.Started = time.Now().Add(-time.Hour)
 	says := func(b *testBox, want string, well bool) {
 		t.Helper()
-		b.HeardOf.Store(nil) // a while later
-		if text, ok := b.Standing(); text.ZH != want || ok != well {
+		b.Views.HeardOf.Store(nil) // a while later
+		if text, ok := b.Views.Standing(); text.ZH != want || ok != well {
 			t.Errorf("%s %v, want %s", text.ZH, ok, want)
 		}
 	}
 	line := countylink.CountyLink{}
 	for _, b := range []*testBox{top, a} {
-		b.ConnectCounty(func() (countylink.CountyLink, bool) { return line, true })
+		b.Files.ConnectCounty(func() (countylink.CountyLink, bool) { return line, true })
 	}
 	long := time.Now().Add(-2*time.Hour - 13*time.Minute - time.Second)
-	top.ConnectReach(&fixture.Reach{Links: map[string]countylink.TenantLink{township: {Live: true}, other: {Live: true}}})
+	top.Ledger.ConnectReach(&fixture.Reach{Links: map[string]countylink.TenantLink{township: {Live: true}, other: {Live: true}}})
 	says(top, "本机正常 · 县级联网正常", true)
-	top.ConnectReach(&fixture.Reach{Links: map[string]countylink.TenantLink{township: {Heard: long.UnixMilli()}, other: {Live: true}}})
+	top.Ledger.ConnectReach(&fixture.Reach{Links: map[string]countylink.TenantLink{township: {Heard: long.UnixMilli()}, other: {Live: true}}})
 	says(top, "本机正常 · 枫桥镇失联 02:14（电话 0575-87000002）", false)
-	a.ConnectReach(&fixture.Reach{Links: map[string]countylink.TenantLink{other: {Heard: long.UnixMilli()}}})
+	a.Ledger.ConnectReach(&fixture.Reach{Links: map[string]countylink.TenantLink{other: {Heard: long.UnixMilli()}}})
 	says(a, "本机正常 · 县级联网正常", true) // a neighbour is the county's to call
 	line.CutOff = time.Now().Add(-2 * time.Second)
 	says(a, "本机正常 · 正在联系县中心", true)

@@ -50,7 +50,7 @@ func olderFederation(t *testing.T) (c *county, countyBox, a, b *testBox) {
 // verdictOf finds what a box made of an operation.
 func (c *county) verdictOf(b *testBox, op envelope.OpID) envelope.Verdict {
 	c.t.Helper()
-	row, found, err := b.Store.Verdict(op)
+	row, found, err := b.Ledger.Store.Verdict(op)
 	if err != nil || !found || row.Hash.IsZero() {
 		c.t.Fatalf("no verdict of %s: %v", op, err)
 	}
@@ -60,7 +60,7 @@ func (c *county) verdictOf(b *testBox, op envelope.OpID) envelope.Verdict {
 // lastAppended is the newest operation of a box among what was appended.
 func lastAppended(b *testBox, r *domain.Record) (last envelope.OpID) {
 	for _, e := range r.Appended {
-		if e.Op.Origin == b.ID.Origin() && e.Op.Seq > last.Seq {
+		if e.Op.Origin == b.Ledger.ID.Origin() && e.Op.Seq > last.Seq {
 			last = e.Op
 		}
 	}
@@ -73,7 +73,7 @@ func (c *county) same(id envelope.RecordID, state, custodian string) *domain.Rec
 	var r *domain.Record
 	for i, b := range c.boxes {
 		var err error
-		if r, err = b.Record(id); err != nil {
+		if r, err = b.Ledger.Record(id); err != nil {
 			c.t.Fatalf("box %d: %v", i, err)
 		}
 		if r.State != state || r.Custodian != custodian {
@@ -129,12 +129,12 @@ func TestHandover(t *testing.T) {
 	ringsOnce := func(box *testBox, want int) {
 		t.Helper()
 		for range 2 {
-			if err := box.Attend(context.Background()); err != nil {
+			if err := box.Matters.Attend(context.Background()); err != nil {
 				t.Fatal(err)
 			}
 		}
 		box.idle()
-		alarms, err := box.Alarms(box.people["duty"])
+		alarms, err := box.Views.Alarms(box.people["duty"])
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -165,7 +165,7 @@ func TestHandover(t *testing.T) {
 	if r.Epoch != 2 || len(r.Clocks) == 0 || r.Clocks[0].Kind != domain.ClockStart {
 		t.Errorf("epoch %d, clocks %v", r.Epoch, r.Clocks)
 	}
-	_, err := a.Step(context.Background(), a.people["duty"], r.ID, "accept", lookup.Version(r), matter.Input{})
+	_, err := a.Matters.Step(context.Background(), a.people["duty"], r.ID, "accept", lookup.Version(r), matter.Input{})
 	if !errors.Is(err, errs.ErrForbidden) {
 		t.Errorf("the former custodian works on: %v", err)
 	}
@@ -210,7 +210,7 @@ func TestHandoverRaces(t *testing.T) {
 	if c.same(id, "accepted", township); v.Code != envelope.Conflict || v.Reason != domain.ReasonOrder {
 		t.Errorf("acceptance behind an unseen step: %v", v)
 	}
-	r, err := b.Record(id)
+	r, err := b.Ledger.Record(id)
 	if err != nil || r.Offer == nil || r.Text("urgency") != "urgent" {
 		t.Fatal("the addressee does not see what happened")
 	}
@@ -244,24 +244,24 @@ func TestRecall(t *testing.T) {
 	c.everywhere()
 	ctx := context.Background()
 	in := matter.Input{Inputs: map[string]any{"to": "330681"}, Note: "跨镇，县里直接办"}
-	if _, err := countyBox.Step(ctx, countyBox.people["officer"], r.ID, "recall", lookup.Version(r), in); !errors.Is(
+	if _, err := countyBox.Matters.Step(ctx, countyBox.people["officer"], r.ID, "recall", lookup.Version(r), in); !errors.Is(
 		err,
 		errs.ErrNeedsCounty,
 	) {
 		t.Errorf("a box recalls alone: %v", err)
 	}
-	if _, err := a.Decide(ctx, a.people["duty"], r.ID, "recall", "", in); !errors.Is(err, errs.ErrForbidden) {
+	if _, err := a.Matters.DraftDecision(ctx, a.people["duty"], r.ID, "recall", "", in); !errors.Is(err, errs.ErrForbidden) {
 		t.Errorf("a township recalls: %v", err)
 	}
-	if _, err := countyBox.Decide(ctx, countyBox.people["officer"], r.ID, "note", "", matter.Input{Note: "看看"}); !errors.Is(
+	if _, err := countyBox.Matters.DraftDecision(ctx, countyBox.people["officer"], r.ID, "note", "", matter.Input{Note: "看看"}); !errors.Is(
 		err,
 		errs.ErrNotAgreed,
 	) {
 		t.Errorf("a note is agreed on: %v", err)
 	}
-	head := countyBox.Flow.Overlay.Answered()
+	head := countyBox.Ledger.Flow.Overlay.Answered()
 	c.decide(countyBox, "officer", r, "recall", in)
-	if now, err := countyBox.Record(r.ID); err != nil || now.Custodian != township || countyBox.Flow.Overlay.Answered() != head {
+	if now, err := countyBox.Ledger.Record(r.ID); err != nil || now.Custodian != township || countyBox.Ledger.Flow.Overlay.Answered() != head {
 		t.Fatalf("a decision had an effect before it stood: %v, %v", now.Custodian, err)
 	}
 	worked := a.step("duty", r, "dispatch", matter.Input{Inputs: map[string]any{"to": township + "001"}})
@@ -305,13 +305,13 @@ func TestRecall(t *testing.T) {
 		if step != "" {
 			in.Inputs["step"] = step
 		}
-		now, err := countyBox.Record(r.ID)
+		now, err := countyBox.Ledger.Record(r.ID)
 		if err != nil {
 			t.Fatal(err)
 		}
 		r = countyBox.step("duty", now, "adopt", in)
 	}
-	if _, err := countyBox.Step(ctx, countyBox.people["duty"], r.ID, "adopt", lookup.Version(r),
+	if _, err := countyBox.Matters.Step(ctx, countyBox.people["duty"], r.ID, "adopt", lookup.Version(r),
 		matter.Input{Inputs: map[string]any{"quote": domain.OpText(late[0].Op), "step": "close"}}); !fixture.RefusedAs(err, "input_not_valid") {
 		t.Errorf("adopted as another step: %v", err)
 	}
@@ -331,10 +331,10 @@ func TestRecall(t *testing.T) {
 	if countyBox.decision("duty", r.ID) != nil || a.decision("duty", r.ID) != nil {
 		t.Error("what was decided is still to be decided")
 	}
-	if err := countyBox.Attend(context.Background()); err != nil {
+	if err := countyBox.Matters.Attend(context.Background()); err != nil {
 		t.Fatal(err)
 	}
-	alarms, err := countyBox.Alarms(countyBox.people["duty"])
+	alarms, err := countyBox.Views.Alarms(countyBox.people["duty"])
 	if err != nil || len(alarms.Items) != 0 {
 		t.Errorf("its own decision rings at the county: %+v, %v", alarms.Items, err)
 	}
@@ -356,17 +356,17 @@ func TestSeatMoves(t *testing.T) {
 	if r := c.same(known.ID, "accepted", township); len(r.OpenLate()) != 1 || r.OpenLate()[0].Op != worked.LastA {
 		t.Errorf("late on the known record: %+v", r.Late)
 	}
-	stub, err := countyBox.Record(unseen.ID)
+	stub, err := countyBox.Ledger.Record(unseen.ID)
 	if err != nil || !stub.Refused || len(stub.OpenLate()) != 2 {
 		t.Fatalf("the unseen report: %+v, %v", stub, err)
 	}
-	if _, err := countyBox.View(countyBox.people["officer"], unseen.ID); !errors.Is(err, errs.ErrNotFound) {
+	if _, err := countyBox.Views.Page(countyBox.people["officer"], unseen.ID); !errors.Is(err, errs.ErrNotFound) {
 		t.Errorf("a report that does not stand is met: %v", err)
 	}
 	ctx, officer := context.Background(), a.people["duty"] // at the box that stands in
 	take := func(r *domain.Record, l domain.LateStep) *domain.Record {
 		t.Helper()
-		after, err := countyBox.Step(
+		after, err := countyBox.Matters.Step(
 			ctx,
 			officer,
 			r.ID,
@@ -379,13 +379,13 @@ func TestSeatMoves(t *testing.T) {
 		}
 		return after
 	}
-	_, err = countyBox.Step(ctx, officer, stub.ID, "adopt", lookup.Version(stub),
+	_, err = countyBox.Matters.Step(ctx, officer, stub.ID, "adopt", lookup.Version(stub),
 		matter.Input{Inputs: map[string]any{"quote": domain.OpText(stub.Late[1].Op), "step": "accept"}})
 	if !fixture.RefusedAs(err, "not_in_this_state") {
 		t.Errorf("a step was adopted before what it was taken on: %v", err)
 	}
 	countyBox.clock.advance(time.Hour)
-	meanwhile, err := countyBox.Create(
+	meanwhile, err := countyBox.Matters.Create(
 		ctx,
 		a.people["grid"],
 		"event",
@@ -402,11 +402,11 @@ func TestSeatMoves(t *testing.T) {
 	if taken = take(taken, taken.Late[1]); taken.State != "accepted" || taken.Clocks[0].Since == 0 {
 		t.Errorf("adopted: %s, clocks %+v", taken.State, taken.Clocks)
 	}
-	if _, err := a.Step(context.Background(), a.people["duty"], known.ID, "note", lookup.Version(known),
+	if _, err := a.Matters.Step(context.Background(), a.people["duty"], known.ID, "note", lookup.Version(known),
 		matter.Input{Note: "补充"}); err != nil {
 		t.Errorf("the former seat may not append: %v", err)
 	}
-	if _, err := a.Create(context.Background(), a.people["grid"], "event", "",
+	if _, err := a.Matters.Create(context.Background(), a.people["grid"], "event", "",
 		matter.Input{Fields: map[string]any{"title": "t", "type": "01", "village": township + "001"}}); !fixture.RefusedAs(err, "not_the_seat") {
 		t.Errorf("the former seat reports on: %v", err)
 	}
@@ -426,7 +426,7 @@ func TestMergeStandsWhole(t *testing.T) {
 	reason := firstCode(t, a, "merge_reason")
 	c.decide(countyBox, "officer", child, "recall", matter.Input{Inputs: map[string]any{"to": "330681"}, Note: "县里办"})
 	a.step("duty", child, "merge_into", matter.Input{Inputs: map[string]any{"record": parent.ID.String(), "reason": reason}})
-	merging, err := a.Record(parent.ID)
+	merging, err := a.Ledger.Record(parent.ID)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -441,7 +441,7 @@ func TestMergeStandsWhole(t *testing.T) {
 	if r := c.same(child.ID, "accepted", "330681"); r.Merged() {
 		t.Error("the child is merged")
 	}
-	if _, err := a.Step(context.Background(), a.people["duty"], child.ID, "merge_into", "",
+	if _, err := a.Matters.Step(context.Background(), a.people["duty"], child.ID, "merge_into", "",
 		matter.Input{Inputs: map[string]any{"record": parent.ID.String(), "reason": reason}}); !errors.Is(err, errs.ErrNotFound) {
 		t.Errorf("merged across custodians: %v", err)
 	}
@@ -453,7 +453,7 @@ func TestMergeStandsWhole(t *testing.T) {
 	if r := c.same(parent.ID, "accepted", township); len(r.Children) != 1 {
 		t.Errorf("the parent has %d children", len(r.Children))
 	}
-	if _, err := countyBox.Decide(context.Background(), countyBox.people["officer"], again.ID, "recall", "",
+	if _, err := countyBox.Matters.DraftDecision(context.Background(), countyBox.people["officer"], again.ID, "recall", "",
 		matter.Input{Inputs: map[string]any{"to": "330681"}, Note: "x"}); !fixture.RefusedAs(err, "not_in_this_state") {
 		t.Errorf("a merged record is recalled without its parent: %v", err)
 	}
@@ -501,13 +501,13 @@ func TestAppendedElsewhere(t *testing.T) {
 	if len(at.Appended) != 1 {
 		t.Fatal("the instruction on the merged record is lost")
 	}
-	if note, err := a.Box.Open(at, at.Appended[0].Sealed[0]); err != nil || note != "请从快办理" {
+	if note, err := a.Box.Ledger.Open(at, at.Appended[0].Sealed[0]); err != nil || note != "请从快办理" {
 		t.Errorf("the custodian reads %q, %v", note, err)
 	}
 	if at := c.same(erased.ID, "filed_only", township); len(at.Appended) != 2 || !at.Erased { // what two people wanted
 		t.Error("an erased record was appended to")
 	}
-	if _, found, err := a.Store.Key(erased.ID, key); found || err != nil {
+	if _, found, err := a.Ledger.Store.Key(erased.ID, key); found || err != nil {
 		t.Errorf("an erased record has a key again, %v", err)
 	}
 	c.heal()
@@ -540,14 +540,14 @@ func TestAfterTheDisabling(t *testing.T) {
 			t.Errorf("verdict %v", v)
 		}
 	}
-	if err := a.Settled(context.Background()); err != nil {
+	if err := a.Ledger.Sync(context.Background()); err != nil {
 		t.Fatal(err)
 	}
 	if list, err := a.System.People.Accounts(a.people["security"]); err != nil || len(list.After) != 1 || list.After[0].Action != "note" ||
 		list.After[0].Actor != a.people["duty"].User.String() {
 		t.Errorf("the security administrator is shown %+v, %v", list.After, err)
 	}
-	_, err := a.Step(context.Background(), a.people["duty"], r.ID, "note", "", matter.Input{Note: "已知道"})
+	_, err := a.Matters.Step(context.Background(), a.people["duty"], r.ID, "note", "", matter.Input{Note: "已知道"})
 	if !errors.Is(err, errs.ErrForbidden) {
 		t.Errorf("a disabled account works on: %v", err)
 	}
@@ -588,7 +588,7 @@ func TestDisabledForCause(t *testing.T) {
 			t.Errorf("what came later: %v", v)
 		}
 	}
-	if err := a.Settled(context.Background()); err != nil {
+	if err := a.Ledger.Sync(context.Background()); err != nil {
 		t.Fatal(err)
 	}
 	if list, err := a.System.People.Accounts(a.people["security"]); err != nil || len(list.After) != 0 {
@@ -624,7 +624,7 @@ func TestCountySupervises(t *testing.T) {
 	}
 	card["reason"] = firstCode(t, a, "lift_reason")
 	var wrong *errs.InputError
-	if _, err := a.Step(context.Background(), a.people["leader"], r.ID, "lift_card", "", matter.Input{Inputs: card}); !errors.As(
+	if _, err := a.Matters.Step(context.Background(), a.people["leader"], r.ID, "lift_card", "", matter.Input{Inputs: card}); !errors.As(
 		err,
 		&wrong,
 	) ||
@@ -651,7 +651,7 @@ func TestContentIsGranted(t *testing.T) {
 	c.everywhere()
 	reads := func(box *testBox, who string) (title, name string) {
 		t.Helper()
-		v, err := box.View(box.people[who], r.ID)
+		v, err := box.Views.Page(box.people[who], r.ID)
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -668,11 +668,11 @@ func TestContentIsGranted(t *testing.T) {
 	if title, name := reads(countyBox, "officer"); title != "" || name != "" {
 		t.Errorf("the county reads %q, %q", title, name)
 	}
-	at, err := countyBox.Record(r.ID)
+	at, err := countyBox.Ledger.Record(r.ID)
 	if err != nil {
 		t.Fatal(err)
 	}
-	if _, err := countyBox.Box.Open(at, at.Sealed[0]); !errors.Is(err, errs.ErrNotGranted) {
+	if _, err := countyBox.Box.Ledger.Open(at, at.Sealed[0]); !errors.Is(err, errs.ErrNotGranted) {
 		t.Errorf("%v", err)
 	}
 	r = a.step("duty", r, "offer", offerTo(other))
@@ -682,7 +682,7 @@ func TestContentIsGranted(t *testing.T) {
 	if title, name := reads(b, "duty"); title != "只有本镇能看" || name == "" {
 		t.Errorf("the addressee reads %q, %q", title, name)
 	}
-	if note, err := b.Box.Open(noted, noted.Appended[0].Sealed[0]); err != nil || note != "移交后补充" {
+	if note, err := b.Box.Ledger.Open(noted, noted.Appended[0].Sealed[0]); err != nil || note != "移交后补充" {
 		t.Errorf("the addressee reads the note %q, %v", note, err)
 	}
 	if title, _ := reads(countyBox, "officer"); title != "" {
@@ -690,7 +690,7 @@ func TestContentIsGranted(t *testing.T) {
 	}
 	c.decide(countyBox, "officer", r, "recall", matter.Input{Inputs: map[string]any{"to": "330681"}, Note: "县里直接办"})
 	c.everywhere()
-	if err := a.Attend(context.Background()); err != nil { // as it does by itself soon
+	if err := a.Matters.Attend(context.Background()); err != nil { // as it does by itself soon
 		t.Fatal(err)
 	}
 	c.heal()
@@ -698,7 +698,7 @@ func TestContentIsGranted(t *testing.T) {
 		t.Errorf("after the recall the county reads %q", title)
 	}
 	at = c.same(r.ID, "accepted", "330681")
-	if note, err := countyBox.Box.Open(at, at.Appended[0].Sealed[0]); err != nil || note != "移交后补充" {
+	if note, err := countyBox.Box.Ledger.Open(at, at.Appended[0].Sealed[0]); err != nil || note != "移交后补充" {
 		t.Errorf("after the recall the county reads the note %q, %v", note, err)
 	}
 	c.converged()
@@ -716,7 +716,7 @@ func TestCopyIsReadWhereItGoes(t *testing.T) {
 	a.step("duty", r, "note", matter.Input{Note: "抄告后补充"})
 	c.live(a)
 	c.everywhere()
-	view, err := countyBox.View(countyBox.people["officer"], r.ID)
+	view, err := countyBox.Views.Page(countyBox.people["officer"], r.ID)
 	if err != nil || view.Title != "请县里知悉" || view.Timeline[len(view.Timeline)-1].Note.V != "抄告后补充" || !view.Unread {
 		t.Errorf("the county reads %q, unread %v, %+v, %v", view.Title, view.Unread, view.Timeline, err)
 	}
@@ -724,7 +724,7 @@ func TestCopyIsReadWhereItGoes(t *testing.T) {
 		t.Errorf("the county does not find it: %v", err)
 	}
 	for _, box := range []*testBox{b, countyBox} {
-		if _, err := box.View(b.people["duty"], r.ID); !errors.Is(err, errs.ErrNotFound) {
+		if _, err := box.Views.Page(b.people["duty"], r.ID); !errors.Is(err, errs.ErrNotFound) {
 			t.Errorf("the other township, within the county, sees it: %v", err)
 		}
 	}
@@ -741,7 +741,7 @@ func TestAccusationGoesUp(t *testing.T) {
 		t.Fatal(err)
 	}
 	officer := countyBox.who("officer")
-	_, err = a.Step(t.Context(), a.people["duty"], r.ID, "offer", "", offerTo("330681"))
+	_, err = a.Matters.Step(t.Context(), a.people["duty"], r.ID, "offer", "", offerTo("330681"))
 	if !fixture.RefusedAs(err, "assigned: nobody_there") {
 		t.Errorf("offered to nobody: %v", err)
 	}
@@ -755,7 +755,7 @@ func TestAccusationGoesUp(t *testing.T) {
 	if sees := a.whoSees(r.ID); !slices.Equal(sees, []string{"duty"}) {
 		t.Errorf("at home it is seen by %v", sees)
 	}
-	if view, err := countyBox.View(countyBox.people["officer"], r.ID); err != nil || view.Title != "举报侵占" {
+	if view, err := countyBox.Views.Page(countyBox.people["officer"], r.ID); err != nil || view.Title != "举报侵占" {
 		t.Errorf("the county's officer reads %q, %v", view.Title, err)
 	}
 	c.converged()
@@ -763,7 +763,7 @@ func TestAccusationGoesUp(t *testing.T) {
 
 // indexed is what the index of a box gets of a record.
 func (b *testBox) indexed(id envelope.RecordID) (search.SearchText, error) {
-	r, err := b.Record(id)
+	r, err := b.Ledger.Record(id)
 	if err != nil {
 		return search.SearchText{}, err
 	}
@@ -774,12 +774,12 @@ func (b *testBox) indexed(id envelope.RecordID) (search.SearchText, error) {
 // was made on.
 func (b *testBox) waitingFor(who string, r *domain.Record, note string, deps ...envelope.OpID) envelope.OpID {
 	b.t.Helper()
-	d, err := b.DraftStep(b.people[who], r.ID, "note", "", matter.Input{Note: note})
+	d, err := b.Matters.DraftStep(b.people[who], r.ID, "note", "", matter.Input{Note: note})
 	if err != nil {
 		b.t.Fatal(err)
 	}
 	var id envelope.OpID
-	err = b.Do(context.Background(), func(t *matter.Turn) error {
+	err = b.Matters.Transact(context.Background(), func(t *matter.Turn) error {
 		op := &envelope.Operation{Record: r.ID, Class: envelope.ClassB, Step: "note", Definition: d.Ref, Deps: deps,
 			Actor: envelope.Actor{
 				User:         b.people[who].User,
@@ -808,7 +808,7 @@ func TestWaiting(t *testing.T) {
 	c.everywhere()
 	texts := func(box *testBox) (n int) {
 		t.Helper()
-		now, err := box.Record(r.ID)
+		now, err := box.Ledger.Record(r.ID)
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -848,11 +848,11 @@ func TestWaiting(t *testing.T) {
 	c.live(a)
 	c.everywhere()
 	verdict(third, envelope.Waiting, domain.ReasonDependency)
-	err := b.DeclareOpLost(context.Background(), b.people["duty"], r.ID, domain.InQuote, domain.OpText(never))
+	err := b.Ledger.DeclareOpLost(context.Background(), b.people["duty"], r.ID, domain.InQuote, domain.OpText(never))
 	if !errors.Is(err, errs.ErrForbidden) {
 		t.Errorf("a stranger declares it lost: %v", err)
 	}
-	if err := a.DeclareOpLost(context.Background(), a.people["duty"], r.ID, domain.InQuote, domain.OpText(never)); err != nil {
+	if err := a.Ledger.DeclareOpLost(context.Background(), a.people["duty"], r.ID, domain.InQuote, domain.OpText(never)); err != nil {
 		t.Fatal(err)
 	}
 	c.live(a)

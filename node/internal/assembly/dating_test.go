@@ -15,15 +15,15 @@ import (
 // supervised is a record after a round of Supervise, with when its first running deadline ends.
 func (b *testBox) supervised(r *domain.Record) (after *domain.Record, due int64) {
 	b.t.Helper()
-	if err := b.Supervise(b.t.Context()); err != nil {
+	if err := b.Matters.Supervise(b.t.Context()); err != nil {
 		b.t.Fatal(err)
 	}
-	after, err := b.Record(r.ID)
+	after, err := b.Ledger.Record(r.ID)
 	if err != nil {
 		b.t.Fatal(err)
 	}
-	def, _ := b.Policy.Load().Definition(after.Definition)
-	deadlines, err := b.Deadlines(b.Policy.Load(), def, after)
+	def, _ := b.Ledger.Policy.Load().Definition(after.Definition)
+	deadlines, err := b.Ledger.Deadlines(b.Ledger.Policy.Load(), def, after)
 	if err != nil {
 		b.t.Fatal(err)
 	}
@@ -121,7 +121,7 @@ func TestClockStartsFarAhead(t *testing.T) {
 		}
 		b.Box = box
 		defer b.close()
-		if _, q := box.Clock.Now(); q != want {
+		if _, q := box.Ledger.Clock.Now(); q != want {
 			t.Fatalf("%v later: %v, want %v", after, q, want)
 		}
 		then()

@@ -19,14 +19,14 @@ import (
 // code: with its keys, its seat, and a store that is made anew.
 func (c *county) hosts(b, guest *testBox, term uint64) {
 	c.t.Helper()
-	keys, _, err := guest.ID.Escrow(guest.Organisation())
+	keys, _, err := guest.Ledger.ID.Escrow(guest.Ledger.Organisation())
 	if err != nil {
 		c.t.Fatal(err)
 	}
-	if err := b.ID.Host(guest.Organisation(), keys); err != nil {
+	if err := b.Ledger.ID.Host(guest.Ledger.Organisation(), keys); err != nil {
 		c.t.Fatal(err)
 	}
-	c.seat(guest.Organisation(), b, term)
+	c.seat(guest.Ledger.Organisation(), b, term)
 	b.close()
 	if err := ledger.DropStore(b.dir); err != nil {
 		c.t.Fatal(err)
@@ -39,8 +39,8 @@ func (c *county) hosts(b, guest *testBox, term uint64) {
 // that stands in for it.
 func (b *testBox) reportFor(guest *testBox, title string) *matter.Draft {
 	b.t.Helper()
-	d, err := b.DraftCreate(guest.people["grid"], matter.NewRecordID(), "event", "", matter.Input{Fields: map[string]any{
-		"title": title, "type": "01", "village": guest.Organisation() + "001"}})
+	d, err := b.Matters.DraftCreate(guest.people["grid"], matter.NewRecordID(), "event", "", matter.Input{Fields: map[string]any{
+		"title": title, "type": "01", "village": guest.Ledger.Organisation() + "001"}})
 	if err != nil {
 		b.t.Fatal(err)
 	}
@@ -49,7 +49,7 @@ func (b *testBox) reportFor(guest *testBox, title string) *matter.Draft {
 
 func (b *testBox) submitted(d *matter.Draft) *domain.Record {
 	b.t.Helper()
-	r, err := b.Submit(context.Background(), d)
+	r, err := b.Matters.SubmitOne(context.Background(), d)
 	if err != nil {
 		b.t.Fatal(err)
 	}
@@ -59,7 +59,7 @@ func (b *testBox) submitted(d *matter.Draft) *domain.Record {
 // titleAt is what somebody reads on a box.
 func (b *testBox) titleAt(who policy.Caller, id envelope.RecordID) string {
 	b.t.Helper()
-	v, err := b.View(who, id)
+	v, err := b.Views.Page(who, id)
 	if err != nil {
 		b.t.Fatal(err)
 	}
@@ -82,7 +82,7 @@ func TestStandInSealsForTheHouse(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if page, err := countyBox.Records(context.Background(), a.people["duty"],
+	if page, err := countyBox.Views.Query(context.Background(), a.people["duty"],
 		view.Query{Kinds: []string{"event"}, Limit: 10}); err != nil ||
 		len(page.Items) != 1 {
 		t.Errorf("the township's people list %d matters where they work now, %v", len(page.Items), err)
@@ -96,7 +96,7 @@ func TestStandInSealsForTheHouse(t *testing.T) {
 	if secret, err := a.System.People.AccountSecret(account.ID); err != nil || secret == "" {
 		t.Errorf("who was named meanwhile cannot sign in at home: %v", err)
 	}
-	if r, err = a.Record(r.ID); err != nil || len(r.Appended) != 0 {
+	if r, err = a.Ledger.Record(r.ID); err != nil || len(r.Appended) != 0 {
 		t.Errorf("granted what was given at once: %+v, %v", r.Appended, err)
 	}
 	c.heal()
@@ -164,7 +164,7 @@ func TestOwedContentIsGranted(t *testing.T) {
 	for range 2 { // a start finds it, and the next one that it is paid
 		countyBox.close()
 		countyBox.open()
-		if err := countyBox.Attend(context.Background()); err != nil {
+		if err := countyBox.Matters.Attend(context.Background()); err != nil {
 			t.Fatal(err)
 		}
 		c.live(countyBox)
@@ -173,7 +173,7 @@ func TestOwedContentIsGranted(t *testing.T) {
 	if title := a.titleAt(a.people["duty"], r.ID); title != "只有代办的机器能看" {
 		t.Errorf("at home it is called %q", title)
 	}
-	if r, err := a.Record(r.ID); err != nil || len(r.Appended) != 1 || r.Appended[0].Effect != domain.GrantContent {
+	if r, err := a.Ledger.Record(r.ID); err != nil || len(r.Appended) != 1 || r.Appended[0].Effect != domain.GrantContent {
 		t.Errorf("%+v, %v", r.Appended, err)
 	}
 	c.heal()
@@ -203,11 +203,11 @@ func TestOfferedRightAfterJoining(t *testing.T) {
 	if title := countyBox.titleAt(countyBox.people["duty"], r.ID); title != "" {
 		t.Fatalf("it can be read without a key: %q", title)
 	}
-	for _, k := range countyBox.SealKeys() {
+	for _, k := range countyBox.Custody.SealKeys() {
 		c.Control(envelope.Control{Kind: envelope.ControlSealKey, SealKey: &k})
 	}
 	c.everywhere()
-	if err := a.Attend(context.Background()); err != nil { // as it does by itself soon
+	if err := a.Matters.Attend(context.Background()); err != nil { // as it does by itself soon
 		t.Fatal(err)
 	}
 	c.heal()
@@ -222,7 +222,7 @@ func TestOfferedRightAfterJoining(t *testing.T) {
 func TestOfferedBeforeTheCounty(t *testing.T) {
 	t.Parallel()
 	c, top, a, b := newTestCounty(t)
-	offered := a.step("duty", a.reportHere("跨镇河道"), "offer", offerTo(top.Organisation()))
+	offered := a.step("duty", a.reportHere("跨镇河道"), "offer", offerTo(top.Ledger.Organisation()))
 	copied := a.step("duty", a.reportHere("桥面开裂"), "copy", matter.Input{Inputs: map[string]any{"targets": []string{other}}})
 	a.close()
 	a.open()

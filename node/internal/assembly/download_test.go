@@ -28,13 +28,13 @@ func TestDownload(t *testing.T) {
 	for _, u := range []files.Upload{{Name: "赵某某的伤.JPG", Media: "image/jpeg", Body: strings.NewReader(taken)},
 		{Name: "赵某某.log", Media: "text/plain", Body: strings.NewReader(comment)}} {
 		var err error
-		if r, err = b.Attach(context.Background(), duty, r.ID, u); err != nil {
+		if r, err = b.Matters.Attach(context.Background(), duty, r.ID, u); err != nil {
 			t.Fatal(err)
 		}
 	}
 	read := func(media string, original bool) (string, string) {
 		at := slices.IndexFunc(r.Files, func(f domain.File) bool { return f.Media == media })
-		d, err := b.Download(duty, r.ID, r.Files[at].Hash, original)
+		d, err := b.Files.Download(duty, r.ID, r.Files[at].Hash, original)
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -59,7 +59,7 @@ func TestDownload(t *testing.T) {
 		t.Errorf("%s: %q", name, body)
 	}
 	for action, times := range map[string]int{"open_file": 2, "open_original": 1} {
-		if log, err := b.Storage.Audit.Read(audit.Filter{Action: action, Object: r.ID.String(), Limit: 10}); err != nil ||
+		if log, err := b.Ledger.Storage.Audit.Read(audit.Filter{Action: action, Object: r.ID.String(), Limit: 10}); err != nil ||
 			len(log) != times {
 			t.Errorf("%s: %d entries, %v", action, len(log), err)
 		}

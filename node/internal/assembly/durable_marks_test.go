@@ -34,11 +34,11 @@ func TestCardStaysAside(t *testing.T) {
 		c.everywhere()
 		card := b.decision("duty", r.ID)
 		if c.raise(); earlier {
-			fixture.Must(t, b.Local.Put("box", []byte(records.AsidePrefix+card.Steps[0].Said.Op), []byte{1}, time.Time{}))
+			fixture.Must(t, b.Ledger.Local.Put("box", []byte(records.AsidePrefix+card.Steps[0].Said.Op), []byte{1}, time.Time{}))
 			b.close()
 			b.open()
 			c.raise()
-			fixture.Must(t, b.Added.Jobs.RunNow(t.Context(), "facts.asides"))
+			fixture.Must(t, b.Ledger.Added.Jobs.RunNow(t.Context(), "facts.asides"))
 		} else {
 			b.choose("duty", card, 0, "知道了", "")
 		}
@@ -58,14 +58,14 @@ func TestLaterDeliveryKeepsTheReading(t *testing.T) {
 	r := a.step("duty", a.step("duty", a.reportHere("路灯不亮"), "accept", matter.Input{}), "dispatch",
 		matter.Input{Inputs: map[string]any{"to": township + "001"}})
 	c.heal()
-	def, _ := a.Policy.Load().Definition(r.Definition)
-	fixture.Must(t, a.NoteShown(a.people["grid"], def, r, true))
+	def, _ := a.Ledger.Policy.Load().Definition(r.Definition)
+	fixture.Must(t, a.Views.MarkDelivered(a.people["grid"], def, r, true))
 	c.seat(township, top, 2)
 	c.apply(top, len(c.Batches))
 	top.clock.advance(time.Hour)
-	fixture.Must(t, top.NoteShown(a.people["grid"], def, r, false))
+	fixture.Must(t, top.Views.MarkDelivered(a.people["grid"], def, r, false))
 	c.heal()
-	v, err := a.View(a.people["duty"], r.ID)
+	v, err := a.Views.Page(a.people["duty"], r.ID)
 	if err != nil || v.Dispatch.ReadBy == "" || v.Dispatch.DeliveredAt != v.Dispatch.ReadAt {
 		t.Errorf("%+v, %v", v.Dispatch, err)
 	}

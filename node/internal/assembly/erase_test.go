@@ -62,7 +62,7 @@ type oneMatter struct {
 func (b *eraseBox) matter(title string) oneMatter {
 	b.t.Helper()
 	ctx := context.Background()
-	r, err := b.Attach(
+	r, err := b.Matters.Attach(
 		ctx,
 		b.people["duty"],
 		b.report("duty", title).ID,
@@ -75,22 +75,22 @@ func (b *eraseBox) matter(title string) oneMatter {
 	for _, version := range []string{"draft written over", "draft"} {
 		c, id := b.people["duty"], "d-"+r.ID.String()
 		err := b.Features.Account.SaveDraft(c, id, "step", map[string]string{"record": r.ID.String(), "note": version})
-		sealed, ok, err2 := b.Local.Get("drafts", account.DraftKey(c, id))
+		sealed, ok, err2 := b.Ledger.Local.Get("drafts", account.DraftKey(c, id))
 		if err := errors.Join(err, err2); err != nil || !ok {
 			b.t.Fatal(err)
 		}
 		m.secrets[version] = sealed[25:]
 	}
-	if err := b.Settled(ctx); err != nil {
+	if err := b.Ledger.Sync(ctx); err != nil {
 		b.t.Fatal(err)
 	}
-	err = b.Opts.Journals.Range(ledger.JournalFilesOf(b.dir, "", b.ID.Origin()), func(g envelope.Replayed) error {
+	err = b.Ledger.Opts.Journals.Range(ledger.JournalFilesOf(b.dir, "", b.Ledger.ID.Origin()), func(g envelope.Replayed) error {
 		for _, raw := range g.KeyFrames {
 			f, err := envelope.DecodeKeyFrame(raw)
 			if err != nil || f.Record != r.ID {
 				return err
 			}
-			row, ok, err := b.Store.Key(r.ID, f.Key)
+			row, ok, err := b.Ledger.Store.Key(r.ID, f.Key)
 			if err != nil || !ok {
 				b.t.Fatalf("no row for a key frame: %v", err)
 			}
@@ -106,12 +106,12 @@ func (b *eraseBox) matter(title string) oneMatter {
 
 func (b *eraseBox) erase(m oneMatter) {
 	b.t.Helper()
-	r, err := b.Record(m.ID)
+	r, err := b.Ledger.Record(m.ID)
 	if err != nil {
 		b.t.Fatal(err)
 	}
 	b.eraseNow(b.step("duty", r, "file_only", matter.Input{}))
-	if err := b.Settled(context.Background()); err != nil {
+	if err := b.Ledger.Sync(context.Background()); err != nil {
 		b.t.Fatal(err)
 	}
 }
@@ -119,7 +119,7 @@ func (b *eraseBox) erase(m oneMatter) {
 func (b *eraseBox) await(m oneMatter) {
 	b.t.Helper()
 	b.idle()
-	if _, done, err := b.Store.Erased(m.ID); err != nil || !done {
+	if _, done, err := b.Ledger.Store.Erased(m.ID); err != nil || !done {
 		b.t.Fatalf("the erasure was not finished: %v", err)
 	}
 }
@@ -152,16 +152,16 @@ func (b *eraseBox) gone(m oneMatter) {
 		b.t.Fatalf("keys are still in %v", found)
 	}
 	for _, f := range ledger.AllSealed(m.Record) {
-		if _, err := b.Box.Open(m.Record, f); !errors.Is(err, errs.ErrErased) {
+		if _, err := b.Box.Ledger.Open(m.Record, f); !errors.Is(err, errs.ErrErased) {
 			b.t.Fatalf("%s: %v", f.Path, err)
 		}
 	}
 	for _, f := range m.Files {
-		if _, err := os.Stat(b.BlobPath(f.Hash)); !errors.Is(err, fs.ErrNotExist) {
+		if _, err := os.Stat(b.Files.BlobPath(f.Hash)); !errors.Is(err, fs.ErrNotExist) {
 			b.t.Fatalf("the attachment is there: %v", err)
 		}
 	}
-	view, err := b.View(b.people["duty"], m.ID)
+	view, err := b.Views.Page(b.people["duty"], m.ID)
 	if err != nil || view.Erasure == nil || view.Erasure.State != "done" || view.Erasure.At == 0 || len(view.Actions)+len(view.Clocks) > 0 {
 		b.t.Fatalf("%+v %+v %+v %v", view.Erasure, view.Actions, view.Clocks, err)
 	}
@@ -179,7 +179,7 @@ func (b *eraseBox) gone(m oneMatter) {
 // whole proves that the rest of the box is.
 func (b *eraseBox) whole(kept oneMatter) {
 	b.t.Helper()
-	view, err := b.View(b.people["duty"], kept.ID)
+	view, err := b.Views.Page(b.people["duty"], kept.ID)
 	if err != nil || view.Title != "留存" || view.Erasure != nil {
 		b.t.Fatalf("%q %+v %v", view.Title, view.Erasure, err)
 	}
@@ -219,7 +219,7 @@ func TestErasingDestroysKeys(t *testing.T) {
 			}
 		}
 		b.erase(m)
-		view, err := b.View(b.people["duty"], m.ID)
+		view, err := b.Views.Page(b.people["duty"], m.ID)
 		if err != nil || view.Erasure == nil || view.Erasure.State != "running" {
 			t.Fatalf("%+v %v", view.Erasure, err)
 		}
@@ -234,7 +234,7 @@ func TestErasingDestroysKeys(t *testing.T) {
 	if !lingered {
 		t.Fatal("no draft that was written over was found before erasing")
 	}
-	entries, err := b.Storage.Audit.Read(audit.Filter{Action: "erase_done", Limit: 100})
+	entries, err := b.Ledger.Storage.Audit.Read(audit.Filter{Action: "erase_done", Limit: 100})
 	if err != nil || len(entries) != len(matter.ErasureStages) {
 		t.Fatalf("%d entries (%v)", len(entries), err)
 	}
@@ -257,7 +257,7 @@ func TestErasedStaysErased(t *testing.T) {
 	kept, m := b.matter("留存"), b.matter("张某的纠纷")
 	b.erase(m)
 	b.await(m)
-	digest, err := b.Store.Digest()
+	digest, err := b.Ledger.Store.Digest()
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -269,7 +269,7 @@ func TestErasedStaysErased(t *testing.T) {
 	b.await(m)
 	b.gone(m)
 	b.whole(kept)
-	if again, err := b.Store.Digest(); err != nil || !bytes.Equal(again, digest) {
+	if again, err := b.Ledger.Store.Digest(); err != nil || !bytes.Equal(again, digest) {
 		t.Fatalf("%x is not %x (%v)", again, digest, err)
 	}
 
@@ -291,10 +291,10 @@ func TestErasedStaysErased(t *testing.T) {
 	}
 	another := b.matter("备份之后")
 	b.erase(another)
-	if err := b.DestroyErased(context.Background()); err != nil {
+	if err := b.Matters.DestroyErased(context.Background()); err != nil {
 		t.Fatal(err)
 	}
-	if _, done, _ := b.Store.Erased(another.ID); done {
+	if _, done, _ := b.Ledger.Store.Erased(another.ID); done {
 		t.Fatal("keys were destroyed under a snapshot that was being written")
 	}
 	if err := release(); err != nil {
@@ -327,7 +327,7 @@ func TestErasedRecordSaysWhatIsLeft(t *testing.T) {
 	b := newEraseBox(t)
 	m := b.matter("张某的纠纷")
 	for _, name := range []string{"stick.fqb", "safe.fqb"} {
-		if err := b.NoteBackup(name); err != nil {
+		if err := b.Custody.NoteBackup(name); err != nil {
 			t.Fatal(err)
 		}
 	}
@@ -335,7 +335,7 @@ func TestErasedRecordSaysWhatIsLeft(t *testing.T) {
 	b.erase(m)
 	state := func() *api.Erasure {
 		t.Helper()
-		view, err := b.View(b.people["duty"], m.ID)
+		view, err := b.Views.Page(b.people["duty"], m.ID)
 		if err != nil || view.Erasure == nil {
 			t.Fatalf("%+v %v", view, err)
 		}
@@ -347,7 +347,7 @@ func TestErasedRecordSaysWhatIsLeft(t *testing.T) {
 	b.reopen("")
 	b.await(m)
 	b.clock.advance(time.Hour)
-	if err := b.NoteBackup("later.fqb"); err != nil {
+	if err := b.Custody.NoteBackup("later.fqb"); err != nil {
 		t.Fatal(err)
 	}
 	e := state()
@@ -356,7 +356,7 @@ func TestErasedRecordSaysWhatIsLeft(t *testing.T) {
 		!strings.Contains(e.Confirm[0].Text, time.UnixMilli(e.Until).In(records.Local).Format(time.DateOnly)) {
 		t.Fatalf("done: %+v", e)
 	}
-	if err := b.NoteArchivesGone([]string{"stick.fqb", "never.fqb"}); !errors.Is(err, errs.ErrNotFound) {
+	if err := b.Custody.NoteArchivesGone([]string{"stick.fqb", "never.fqb"}); !errors.Is(err, errs.ErrNotFound) {
 		t.Fatalf("an unknown archive: %v", err)
 	}
 	if e := state(); e.Confirm[0].Count != 2 {
@@ -367,7 +367,7 @@ func TestErasedRecordSaysWhatIsLeft(t *testing.T) {
 		t.Fatalf("after the date: %+v", e)
 	}
 	b.clock.advance(-custody.ArchiveLife)
-	if err := b.NoteArchivesGone([]string{"stick.fqb", "safe.fqb"}); err != nil {
+	if err := b.Custody.NoteArchivesGone([]string{"stick.fqb", "safe.fqb"}); err != nil {
 		t.Fatal(err)
 	}
 	if e := state(); len(e.Confirm) != 1 || e.Confirm[0].Count != 0 || e.Confirm[0].What != "archives" {
@@ -377,7 +377,7 @@ func TestErasedRecordSaysWhatIsLeft(t *testing.T) {
 	if e := state(); len(e.Confirm) != 0 {
 		t.Fatalf("nothing is left: %+v", e)
 	}
-	if known, err := b.Archives(); err != nil || len(known) != 1 || known[0].Name != "later.fqb" {
+	if known, err := b.Custody.Archives(); err != nil || len(known) != 1 || known[0].Name != "later.fqb" {
 		t.Fatalf("%v %v", known, err)
 	}
 }
@@ -389,13 +389,13 @@ func TestErasedKeyIsForgottenInMemory(t *testing.T) {
 	b.reopen("")
 	m := b.matter("张某的纠纷")
 	f, ok := m.SealedAt("title", seal.Full)
-	if value, err := b.Box.Open(m.Record, f); !ok || err != nil || value != "张某的纠纷" {
+	if value, err := b.Box.Ledger.Open(m.Record, f); !ok || err != nil || value != "张某的纠纷" {
 		t.Fatal(value, err)
 	}
 	b.erase(m)
 	b.await(m)
 	b.gone(m)
-	if _, ok := b.Keys.Get(f.Key); ok {
+	if _, ok := b.Ledger.Keys.Get(f.Key); ok {
 		t.Fatal("the key is still in memory")
 	}
 }

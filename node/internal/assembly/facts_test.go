@@ -39,33 +39,33 @@ func TestFactsMoveIntoTheJournalWithTheLevel(t *testing.T) {
 	old := facts.New(b.Ledger, "old", &facts.Legacy{Bucket: bucketOld, Prefix: "p/", Tenant: func(key string) (string, error) {
 		return map[string]string{"sent": township}[key], nil
 	}})
-	_, before := b.Said()
+	_, before := b.Ledger.LastWrite()
 	fixture.Must(t, set.PutAll(ctx, township, []facts.Entry{{Key: "a1", Value: 1}, {Key: "a2", Value: 2}, {Key: "a3", Value: 3}}))
-	fixture.Must(t, errors.Join(old.Put(ctx, township, "sent", 7), b.Local.Put("old", []byte("p/queue"), []byte("8"), time.Time{})))
+	fixture.Must(t, errors.Join(old.Put(ctx, township, "sent", 7), b.Ledger.Local.Put("old", []byte("p/queue"), []byte("8"), time.Time{})))
 	fixture.Must(t, errors.Join(set.Move(ctx), old.Move(ctx)))
-	if raw, _, err := b.Local.Get("old", []byte("p/sent")); string(raw) != "7" || err != nil {
+	if raw, _, err := b.Ledger.Local.Get("old", []byte("p/sent")); string(raw) != "7" || err != nil {
 		t.Errorf("the earlier release reads %q, %v", raw, err)
 	}
-	if _, after := b.Said(); after != before || b.NeededLevel() != 2 {
-		t.Fatalf("%d operations were written at level 2, and level %d is needed", after-before, b.NeededLevel())
+	if _, after := b.Ledger.LastWrite(); after != before || b.Custody.NeededLevel() != 2 {
+		t.Fatalf("%d operations were written at level 2, and level %d is needed", after-before, b.Custody.NeededLevel())
 	}
 
-	fixture.Must(t, b.RaiseLevel(ctx, domain.LevelFacts))
+	fixture.Must(t, b.Matters.RaiseLevel(ctx, domain.LevelFacts))
 	fixture.Must(t, errors.Join(set.Put(ctx, township, "a1", 10), set.Delete(ctx, township, "a2"), set.Put(ctx, township, "b", true)))
 	const want = "a1=10 a3=3"
 	if got := factsOf(t, set, township, "a"); got != want {
 		t.Errorf("before the move: %s", got)
 	}
 	fixture.Must(t, errors.Join(set.Move(ctx), old.Move(ctx)))
-	if rows, err := b.Local.Scan("old", nil, 9); len(rows) != 1 || string(rows[0].Key) != "p/queue" || err != nil {
+	if rows, err := b.Ledger.Local.Scan("old", nil, 9); len(rows) != 1 || string(rows[0].Key) != "p/queue" || err != nil {
 		t.Errorf("local.db still has %q, %v", rows, err)
 	}
 	b.close()
 	fixture.Must(t, ledger.DropStore(b.dir))
 	b.open()
 	set = facts.New(b.Ledger, "test", nil)
-	if got := factsOf(t, set, township, "a"); got != want || b.NeededLevel() != domain.LevelFacts {
-		t.Errorf("from the journal: %s, level %d is needed", got, b.NeededLevel())
+	if got := factsOf(t, set, township, "a"); got != want || b.Custody.NeededLevel() != domain.LevelFacts {
+		t.Errorf("from the journal: %s, level %d is needed", got, b.Custody.NeededLevel())
 	}
 	var sent int
 	if found, err := facts.New(b.Ledger, "old", nil).Get(township, "sent", &sent); !found || sent != 7 || err != nil {
@@ -79,26 +79,26 @@ func TestFactsAreHiddenFromPeople(t *testing.T) {
 	b, ctx := newTestBox(t), t.Context()
 	set := facts.New(b.Ledger, "test", nil)
 	fixture.Must(t, set.Put(ctx, township, "k", 1))
-	_, before := b.Said()
+	_, before := b.Ledger.LastWrite()
 	fixture.Must(t, set.Put(ctx, township, "k", 1))
-	if _, after := b.Said(); after != before {
+	if _, after := b.Ledger.LastWrite(); after != before {
 		t.Error("an unchanged value was written again")
 	}
 	id := domain.FactID(township, "test", "k")
 	for who, c := range b.people {
-		if _, _, err := b.Visible(b.Policy.Load(), c.Subject, id); !errors.Is(err, errs.ErrNotFound) {
+		if _, _, err := b.Lookup.Visible(b.Ledger.Policy.Load(), c.Subject, id); !errors.Is(err, errs.ErrNotFound) {
 			t.Errorf("%s: %v", who, err)
 		}
 	}
-	r, err := b.Record(id)
+	r, err := b.Ledger.Record(id)
 	fixture.Must(t, err)
-	if feeds, err := b.Derive(r); len(feeds.Index) != 1 || len(feeds.Counters) > 0 || err != nil {
+	if feeds, err := b.Ledger.Derive(r); len(feeds.Index) != 1 || len(feeds.Counters) > 0 || err != nil {
 		t.Errorf("it feeds %v, %v", feeds, err)
 	}
 	if text, err := b.System.Search.SearchText(b.people["leader"], r); !text.Gone || err != nil {
 		t.Errorf("search has %v, %v", text, err)
 	}
-	writes, err := b.System.Upkeep.Writes(ctx, b.Technician(), "")
+	writes, err := b.System.Upkeep.Writes(ctx, b.Matters.Technician(), "")
 	if err != nil || writes.Items[0].Object != id.String() || writes.Items[0].KindTitle != "系统记录" {
 		t.Errorf("the audit, which numbers every write, has %+v, %v", writes.Items, err)
 	}
@@ -135,7 +135,7 @@ func TestFactsConverge(t *testing.T) {
 		if got := factsOf(t, set, township, ""); got != `alone=2 both="county" kept=2 same=1` {
 			t.Errorf("box %d has %s", i, got)
 		}
-		if cards := c.boxes[i].County.Undecided.List(); len(cards) > 0 {
+		if cards := c.boxes[i].Ledger.County.Undecided.List(); len(cards) > 0 {
 			t.Errorf("box %d asks people about %v", i, cards)
 		}
 	}
@@ -144,7 +144,7 @@ func TestFactsConverge(t *testing.T) {
 func TestStoredSampleOfFacts(t *testing.T) {
 	t.Parallel()
 	b := newTestBoxAt(t, 2)
-	fixture.Must(t, b.Local.Put("facts", []byte("sample\x00"+township+"\x00k"), []byte(`{"at":1}`), time.Time{}))
+	fixture.Must(t, b.Ledger.Local.Put("facts", []byte("sample\x00"+township+"\x00k"), []byte(`{"at":1}`), time.Time{}))
 	if got := factsOf(t, facts.New(b.Ledger, "sample", nil), township, ""); got != `k={"at":1}` {
 		t.Errorf("local.db: %s", got)
 	}
@@ -152,7 +152,7 @@ func TestStoredSampleOfFacts(t *testing.T) {
 	fixture.Must(t, err)
 	op, err := envelope.Decode(raw)
 	fixture.Must(t, err)
-	r, verdict := domain.Fold(nil, op, b.Policy.Load())
+	r, verdict := domain.Fold(nil, op, b.Ledger.Policy.Load())
 	want := domain.Fact{Set: "sample", Key: "k", Value: []byte(`{"at":1}`), Version: 5}
 	if verdict.Code != envelope.Applied || r.Custodian != township || !reflect.DeepEqual(r.Fact(), want) {
 		t.Errorf("journal: %v, %v", verdict, r)

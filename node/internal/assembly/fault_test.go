@@ -122,7 +122,7 @@ func newChild(o order) *child {
 	if err != nil {
 		c.fail(err)
 	}
-	b.Clock.Confirm() // The box was founded under the test clock, months before the machine's.
+	b.Ledger.Clock.Confirm() // The box was founded under the test clock, months before the machine's.
 	id, _ := b.System.People.AccountByName("duty01")
 	c.Box, c.caller = b, policy.Caller{
 		Subject: domain.Subject{User: id, Grants: []domain.Grant{{Role: domain.RoleDutyOfficer, Organisation: township}}},
@@ -177,7 +177,7 @@ func (c *child) writer(w int) {
 }
 
 func (c *child) create(title string, n int) (*domain.Record, error) {
-	return c.Create(
+	return c.Matters.Create(
 		context.Background(),
 		c.caller,
 		"event",
@@ -192,16 +192,16 @@ func (c *child) merge(r, parent *domain.Record, a ack) error {
 		if half.State == "accepted" {
 			continue
 		}
-		if _, err := c.Step(context.Background(), c.caller, half.ID, "accept", lookup.Version(half), matter.Input{}); err != nil {
+		if _, err := c.Matters.Step(context.Background(), c.caller, half.ID, "accept", lookup.Version(half), matter.Input{}); err != nil {
 			return err
 		}
 	}
-	now, err := c.Record(r.ID)
+	now, err := c.Ledger.Record(r.ID)
 	if err != nil {
 		return err
 	}
-	table, _ := c.Kinds.Embedded.Table("merge_reason")
-	_, err = c.Step(context.Background(), c.caller, r.ID, "merge_into", lookup.Version(now),
+	table, _ := c.Ledger.Kinds.Embedded.Table("merge_reason")
+	_, err = c.Matters.Step(context.Background(), c.caller, r.ID, "merge_into", lookup.Version(now),
 		matter.Input{Inputs: map[string]any{"record": parent.ID.String(), "reason": table.Rows()[0].Code.Code}})
 	if err != nil {
 		return err
@@ -212,7 +212,7 @@ func (c *child) merge(r, parent *domain.Record, a ack) error {
 }
 
 func (c *child) attach(r *domain.Record, a ack) error {
-	after, err := c.Attach(
+	after, err := c.Matters.Attach(
 		context.Background(),
 		c.caller,
 		r.ID,
@@ -233,10 +233,10 @@ func (c *child) aside(draft, title string) error {
 		return err
 	}
 	c.say(ack{Draft: draft, Title: title})
-	if err := c.NoteFor(c.caller.User, audit.Entry{Action: "reveal", Result: "ok"}); err != nil {
+	if err := c.Ledger.AuditUser(c.caller.User, audit.Entry{Action: "reveal", Result: "ok"}); err != nil {
 		return err
 	}
-	c.say(ack{Audit: c.Storage.Audit.Head().Seq})
+	c.say(ack{Audit: c.Ledger.Storage.Audit.Head().Seq})
 	return nil
 }
 
@@ -470,11 +470,11 @@ func (b *testBox) verifyRecord(c policy.Caller, a ack) {
 	if err != nil {
 		b.t.Fatal(err)
 	}
-	view, err := b.View(c, id)
+	view, err := b.Views.Page(c, id)
 	if err != nil || view.Title != a.Title || view.Number != a.Number || view.Fields["people_count"].V != a.People {
 		b.t.Fatalf("acknowledged %+v, found %q %q %v (%v)", a, view.Title, view.Number, view.Fields["people_count"].V, err)
 	}
-	r, err := b.Record(id)
+	r, err := b.Ledger.Record(id)
 	if err != nil || a.Parent != "" && r.Parent.String() != a.Parent {
 		b.t.Fatalf("acknowledged %+v, merged into %s (%v)", a, r.Parent, err)
 	}
@@ -485,7 +485,7 @@ func (b *testBox) verifyRecord(c policy.Caller, a ack) {
 	if at < 0 {
 		b.t.Fatalf("acknowledged %+v, the attachment is not there", a)
 	}
-	_, _, body, err := b.OpenFile(c, id, r.Files[at].Hash)
+	_, _, body, err := b.Files.OpenFile(c, id, r.Files[at].Hash)
 	if err != nil {
 		b.t.Fatalf("acknowledged %+v: %v", a, err)
 	}
@@ -498,15 +498,15 @@ func (b *testBox) verifyRecord(c policy.Caller, a ack) {
 // verifyHalves: of a merge both halves stand, or none, acknowledged or not.
 func (b *testBox) verifyHalves() {
 	b.t.Helper()
-	_, _, err := b.Store.EachRecord(envelope.RecordID{}, 1<<30, func(r *domain.Record) error {
+	_, _, err := b.Ledger.Store.EachRecord(envelope.RecordID{}, 1<<30, func(r *domain.Record) error {
 		if r.Merged() {
-			parent, err := b.Record(r.Parent)
+			parent, err := b.Ledger.Record(r.Parent)
 			if err != nil || !slices.Contains(parent.Children, r.ID) {
 				return fmt.Errorf("%s is merged, %s does not know it (%v)", r.ID, r.Parent, err)
 			}
 		}
 		for _, id := range r.Children {
-			if child, err := b.Record(id); err != nil || child.Parent != r.ID {
+			if child, err := b.Ledger.Record(id); err != nil || child.Parent != r.ID {
 				return fmt.Errorf("%s has a child %s that does not know it (%v)", r.ID, id, err)
 			}
 		}
@@ -532,7 +532,7 @@ func (b *testBox) verifyAside(c policy.Caller, all *acks) {
 			b.t.Fatalf("draft %s is %q, acknowledged %q", id, have[id], want)
 		}
 	}
-	if have := b.Storage.Audit.Head().Seq; have < all.audit {
+	if have := b.Ledger.Storage.Audit.Head().Seq; have < all.audit {
 		b.t.Fatalf("the audit has %d entries, acknowledged %d", have, all.audit)
 	}
 }
@@ -548,8 +548,8 @@ func sameWriter(a, b string) bool {
 // verifyJournal follows chain and signatures as check does.
 func (b *testBox) verifyJournal() {
 	b.t.Helper()
-	b.Storage.Segments.Lock() // housekeeping moves segments
-	defer b.Storage.Segments.Unlock()
+	b.Ledger.Storage.Segments.Lock() // housekeeping moves segments
+	defer b.Ledger.Storage.Segments.Unlock()
 	id, err := identity.Load(filepath.Join(b.dir, "identity"))
 	if err != nil {
 		b.t.Fatal(err)
@@ -576,19 +576,19 @@ func TestFaultFlippedByte(t *testing.T) {
 	b := newTestBox(t)
 	r := b.report("duty", "翻转")
 	b.step("duty", r, "accept", matter.Input{})
-	if _, err := b.Attach(context.Background(), b.people["duty"], r.ID,
+	if _, err := b.Matters.Attach(context.Background(), b.people["duty"], r.ID,
 		files.Upload{Name: "a.txt", Media: "text/plain", Body: strings.NewReader("附件")}); err != nil {
 		t.Fatal(err)
 	}
 	b.check()
-	position, err := b.Store.Position()
+	position, err := b.Ledger.Store.Position()
 	if err != nil {
 		t.Fatal(err)
 	}
 	b.close()
 	b.open() // so that a finished segment can move to history
 	b.report("duty", "在新的一段里")
-	if _, err := b.Storage.Journal.Archive(position.Seq); err != nil { // unless housekeeping was first
+	if _, err := b.Ledger.Storage.Journal.Archive(position.Seq); err != nil { // unless housekeeping was first
 		t.Fatal(err)
 	}
 	b.check()
@@ -668,8 +668,8 @@ var keptParts = []string{"journal", "history", "audit", "blobs", "identity"}
 func (b *testBox) copied() string {
 	b.t.Helper()
 	if b.Box != nil { // Housekeeping must not move a segment from the journal to the history meanwhile.
-		b.Storage.Segments.Lock()
-		defer b.Storage.Segments.Unlock()
+		b.Ledger.Storage.Segments.Lock()
+		defer b.Ledger.Storage.Segments.Unlock()
 	}
 	dir := b.t.TempDir()
 	for _, part := range keptParts {
@@ -691,7 +691,7 @@ func (b *testBox) copied() string {
 // stands, the operations of the journal, the audit's head.
 func (b *testBox) contents() string {
 	b.t.Helper()
-	return fmt.Sprint(b.journalAndStore(), " ", b.Storage.Audit.Head())
+	return fmt.Sprint(b.journalAndStore(), " ", b.Ledger.Storage.Audit.Head())
 }
 
 func (b *testBox) journalAndStore() string {
@@ -701,7 +701,7 @@ func (b *testBox) journalAndStore() string {
 		nil,
 		filepath.Join(b.dir, "journal"),
 		filepath.Join(b.dir, "history"),
-		b.ID.Origin(),
+		b.Ledger.ID.Origin(),
 		func(g envelope.Replayed) error {
 			for _, raw := range slices.Concat(g.Ops, g.KeyFrames) {
 				ops.Write(raw)
@@ -712,8 +712,8 @@ func (b *testBox) journalAndStore() string {
 	if err != nil {
 		b.t.Fatal(err)
 	}
-	digest, err := b.Store.Digest()
-	position, perr := b.Store.Position()
+	digest, err := b.Ledger.Store.Digest()
+	position, perr := b.Ledger.Store.Position()
 	if err := errors.Join(err, perr); err != nil {
 		b.t.Fatal(err)
 	}
@@ -733,7 +733,7 @@ func TestFaultClock(t *testing.T) {
 	if dead.Number != "" {
 		t.Fatalf("number %s was given without a year", dead.Number)
 	}
-	if err := b.Supervise(context.Background()); err != nil {
+	if err := b.Matters.Supervise(context.Background()); err != nil {
 		t.Fatal(err)
 	}
 	b.clock.quality.Store(uint32(envelope.TimeSynced))
@@ -742,18 +742,18 @@ func TestFaultClock(t *testing.T) {
 	b.step("duty", r, "accept", matter.Input{})
 	b.check()
 	b.clock.advance(40 * 24 * time.Hour)
-	if err := b.Supervise(context.Background()); err != nil {
+	if err := b.Matters.Supervise(context.Background()); err != nil {
 		t.Fatal(err)
 	}
-	after, err := b.Record(r.ID)
+	after, err := b.Ledger.Record(r.ID)
 	if err != nil || after.HighestCard() != "red" {
 		t.Fatalf("card %q after 40 days (%v)", after.HighestCard(), err)
 	}
 	before := len(after.Appended)
-	if err := b.Supervise(context.Background()); err != nil {
+	if err := b.Matters.Supervise(context.Background()); err != nil {
 		t.Fatal(err)
 	}
-	if after, _ = b.Record(r.ID); len(after.Appended) != before {
+	if after, _ = b.Ledger.Record(r.ID); len(after.Appended) != before {
 		t.Fatal("the same card was issued twice")
 	}
 	b.check()

@@ -26,10 +26,10 @@ const (
 
 // SetupCode makes the code that founding asks for.
 func (b *Box) SetupCode() string {
-	b.SetupMu.Lock()
-	defer b.SetupMu.Unlock()
-	b.Setup = matter.Setup{Code: rand.Text()[:8], Until: time.Now().Add(matter.SetupCodeLife)}
-	return b.Setup.Code
+	b.Matters.SetupMu.Lock()
+	defer b.Matters.SetupMu.Unlock()
+	b.Matters.Setup = matter.Setup{Code: rand.Text()[:8], Until: time.Now().Add(matter.SetupCodeLife)}
+	return b.Matters.Setup.Code
 }
 
 // Found settles the box: organisation, kinds, the three administrators and
@@ -42,15 +42,15 @@ func (b *Box) Found(ctx context.Context, f policy.Founding) ([]string, error) {
 
 // found is Found, which with holidays also stores the years that ship with the release.
 func (b *Box) found(ctx context.Context, f policy.Founding, holidays bool) ([]string, error) {
-	b.FoundMu.Lock()
-	defer b.FoundMu.Unlock()
-	if !b.SetupNeeded() {
+	b.Matters.FoundMu.Lock()
+	defer b.Matters.FoundMu.Unlock()
+	if !b.Ledger.SetupNeeded() {
 		return nil, errs.ErrState
 	}
 	if err := b.checkFounding(f); err != nil {
 		return nil, err
 	}
-	if err := b.CheckSetupCode(f.Code); err != nil {
+	if err := b.Matters.CheckSetupCode(f.Code); err != nil {
 		return nil, err
 	}
 	if f.Clock.Source != "" {
@@ -68,15 +68,15 @@ func (b *Box) found(ctx context.Context, f policy.Founding, holidays bool) ([]st
 		return nil, err
 	}
 	if !f.OlderCounty {
-		if err := b.KeepLevel(envelope.Level); err != nil {
+		if err := b.Custody.KeepLevel(envelope.Level); err != nil {
 			return nil, err
 		}
 	}
-	if err := b.AdoptDefinitions(ctx); err != nil {
+	if err := b.Matters.AdoptDefinitions(ctx); err != nil {
 		return nil, err
 	}
 	if holidays {
-		if err := b.Features.Calendar.AdoptHolidays(ctx, b.Technician()); err != nil {
+		if err := b.Features.Calendar.AdoptHolidays(ctx, b.Matters.Technician()); err != nil {
 			return nil, err
 		}
 	}
@@ -87,15 +87,15 @@ func (b *Box) found(ctx context.Context, f policy.Founding, holidays bool) ([]st
 	if err != nil {
 		return nil, err
 	}
-	return codes, b.Note(audit.Entry{Action: "found", Result: "ok", Organisation: f.Organisation})
+	return codes, b.Ledger.AuditSystem(audit.Entry{Action: "found", Result: "ok", Organisation: f.Organisation})
 }
 
 // takeSeat gives the box its keys, or another sheet to an earlier attempt.
 func (b *Box) takeSeat(f policy.Founding) error {
-	if b.Organisation() == "" {
-		return b.ID.Settle(f.Organisation, f.Recipient)
+	if b.Ledger.Organisation() == "" {
+		return b.Ledger.ID.Settle(f.Organisation, f.Recipient)
 	}
-	return b.ID.SetRecipient(f.Recipient)
+	return b.Ledger.ID.SetRecipient(f.Recipient)
 }
 
 // foundAccounts writes the administrators and the break-glass account as
@@ -104,7 +104,7 @@ func (b *Box) foundAccounts(ctx context.Context, admins []policy.NewAccount) ([]
 	codes, hashes := newCodes()
 	inputs := []matter.Input{{Fields: map[string]any{"username": records.BreakGlassUser, "name": "应急登录",
 		records.FieldPassword: strings.Join(hashes, "\n"),
-		"grants":              []string{policy.GrantText(domain.Grant{Role: domain.RoleDutyOfficer, Organisation: b.Organisation()})}}}}
+		"grants":              []string{policy.GrantText(domain.Grant{Role: domain.RoleDutyOfficer, Organisation: b.Ledger.Organisation()})}}}}
 	for _, a := range admins {
 		in, _, err := b.System.People.AccountInput(a, false)
 		if err != nil {
@@ -114,13 +114,13 @@ func (b *Box) foundAccounts(ctx context.Context, admins []policy.NewAccount) ([]
 	}
 	var drafts []*matter.Draft
 	for _, in := range inputs {
-		d, err := b.DraftCreate(b.Technician(), matter.NewRecordID(), records.KindAccount, "", in)
+		d, err := b.Matters.DraftCreate(b.Matters.Technician(), matter.NewRecordID(), records.KindAccount, "", in)
 		if err != nil {
 			return nil, err
 		}
 		drafts = append(drafts, d)
 	}
-	_, err := b.SubmitAll(ctx, drafts)
+	_, err := b.Matters.Submit(ctx, drafts...)
 	return codes, err
 }
 
@@ -133,18 +133,18 @@ func (b *Box) checkFounding(f policy.Founding) error {
 	if len(f.Organisation) != 9 && len(f.Organisation) != 6 || !policy.Digits(f.Organisation) {
 		wrong.Add("organisation", "bad_code", "单位代码：乡镇 9 位数字，县 6 位", "A township's code has 9 digits, and a county's has 6.")
 	}
-	if _, known := b.Policy.Load().ByCode[f.Organisation]; !known && strings.TrimSpace(f.Name) == "" {
+	if _, known := b.Ledger.Policy.Load().ByCode[f.Organisation]; !known && strings.TrimSpace(f.Name) == "" {
 		wrong.Add("name", "required", "请填写单位名称", "Give the organisation's name.")
 	}
-	if begun := b.Organisation(); begun != "" && begun != f.Organisation {
+	if begun := b.Ledger.Organisation(); begun != "" && begun != f.Organisation {
 		wrong.Add(
 			"organisation",
 			"begun",
-			"本机的首次设置已为“"+b.Policy.Load().Name(begun)+"”开始，请继续为它设置",
+			"本机的首次设置已为“"+b.Ledger.Policy.Load().Name(begun)+"”开始，请继续为它设置",
 			"The set-up was begun for "+begun+". Go on with it.",
 		)
 	}
-	if _, quality := b.Clock.Now(); quality == envelope.TimeUnknown {
+	if _, quality := b.Ledger.Clock.Now(); quality == envelope.TimeUnknown {
 		wrong.Add(
 			"time_checked",
 			"clock_unset",
@@ -152,7 +152,7 @@ func (b *Box) checkFounding(f policy.Founding) error {
 			"The clock was never set or its battery is dead. Set the system time first.",
 		)
 	}
-	places := people.PlaceWords(f.Name, f.CountyName, b.Policy.Load().Name(f.Organisation))
+	places := people.PlaceWords(f.Name, f.CountyName, b.Ledger.Policy.Load().Name(f.Organisation))
 	have, names := map[string]int{}, map[string]bool{records.BreakGlassUser: true}
 	for i, a := range f.Admins {
 		path := fmt.Sprintf("admins/%d", i)
@@ -192,7 +192,7 @@ func (b *Box) foundOrganisations(ctx context.Context, f policy.Founding) error {
 	if len(f.Organisation) == 6 {
 		level = domain.LevelCounty
 	}
-	p := b.Policy.Load()
+	p := b.Ledger.Policy.Load()
 	var rows []lists.Division
 	county := f.Organisation[:6]
 	if _, ok := p.ByCode[county]; !ok && level == domain.LevelTownship {

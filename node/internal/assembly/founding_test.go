@@ -52,7 +52,7 @@ func TestFoundingCutOff(t *testing.T) {
 		t.Fatalf("it went on for another township: %v", err)
 	}
 	sheet, err := b.FoundFrom(ctx, wizard(b, township))
-	if err != nil || b.System.Upkeep.Recipient() != sheet.Recipient || b.SetupNeeded() {
+	if err != nil || b.System.Upkeep.Recipient() != sheet.Recipient || b.Ledger.SetupNeeded() {
 		t.Fatalf("%+v %v", sheet, err)
 	}
 	if _, err := b.System.People.SignIn(ctx, domain.RoleSystemAdmin, "correct-horse-9", people.Origin{Address: "10.0.0.1"}); err != nil {
@@ -91,7 +91,7 @@ func TestFoundingNeedsClockAndCode(t *testing.T) {
 	if _, err := b.FoundFrom(ctx, in); !errors.Is(err, errs.ErrSetupCode) {
 		t.Fatalf("guessing goes on: %v", err)
 	}
-	if !b.SetupNeeded() || b.Organisation() != "" {
+	if !b.Ledger.SetupNeeded() || b.Ledger.Organisation() != "" {
 		t.Fatal("something was founded")
 	}
 }
@@ -105,7 +105,7 @@ func TestNewSheet(t *testing.T) {
 	if _, err := b.NewSheet(ctx); !errors.Is(err, errs.ErrNotSetUp) {
 		t.Fatalf("a sheet for no box: %v", err)
 	}
-	if _, err := b.System.Lists.BeginImport(b.Technician(), lists.ListPeople, "p.csv", []byte("甲,乙\n1,2\n")); !errors.Is(err,
+	if _, err := b.System.Lists.BeginImport(b.Matters.Technician(), lists.ListPeople, "p.csv", []byte("甲,乙\n1,2\n")); !errors.Is(err,
 		errs.ErrNotSetUp) {
 		t.Fatalf("people before the set-up: %v", err)
 	}
@@ -153,7 +153,7 @@ func TestFoundingRequiresASecondFactorOnlyWhenAsked(t *testing.T) {
 			}
 			b.runNow("sign_in.rules")
 		}
-		if waits := b.ID.Extra("sign_in_rules") != ""; waits != c.older {
+		if waits := b.Ledger.ID.Extra("sign_in_rules") != ""; waits != c.older {
 			t.Errorf("%+v: the choice waits in box.json: %v", c, waits)
 		}
 	}

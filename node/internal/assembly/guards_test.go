@@ -21,10 +21,10 @@ func TestRedCardVoidsAnExtension(t *testing.T) {
 		matter.Input{Inputs: map[string]any{"clock": "handle", "limit": "3wd", "reason": firstCode(t, b, "extend_reason")}},
 	)
 	b.clock.advance(60 * 24 * time.Hour)
-	if err := b.Supervise(context.Background()); err != nil {
+	if err := b.Matters.Supervise(context.Background()); err != nil {
 		t.Fatal(err)
 	}
-	if _, err := b.Step(context.Background(), b.people["leader"], r.ID, "extend", "",
+	if _, err := b.Matters.Step(context.Background(), b.people["leader"], r.ID, "extend", "",
 		matter.Input{Inputs: map[string]any{"clock": "handle", "limit": "3wd"}}); !fixture.RefusedAs(err, "clock: red_card") {
 		t.Fatalf("extended after a red card: %v", err)
 	}
@@ -33,7 +33,7 @@ func TestRedCardVoidsAnExtension(t *testing.T) {
 func TestStatisticsTypeFollowsTheDispute(t *testing.T) {
 	t.Parallel()
 	b := newTestBox(t)
-	r, err := b.Create(
+	r, err := b.Matters.Create(
 		context.Background(),
 		b.people["mediator"],
 		"mediation",

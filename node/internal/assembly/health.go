@@ -28,38 +28,38 @@ func (b *Box) Readiness(lang string) []api.Check {
 
 // healthLines are those of Readiness in both languages, each with its title.
 func (b *Box) healthLines() []health.Check {
-	f := b.Figures()
+	f := b.Ledger.Figures()
 	lines := append([]health.Check{
-		{Name: "journal", OK: !b.Stopping(), Text: health.Say("%d 项操作", "%d operations", f.Operations)},
+		{Name: "journal", OK: !b.Ledger.Stopping(), Text: health.Say("%d 项操作", "%d operations", f.Operations)},
 		{
 			Name: "store",
 			OK:   f.Lag <= ledger.MaxLagOps+ledger.MaxGroupOps,
 			Text: health.Say("%d 件记录，%d 项操作待入库", "%d records, %d operations behind", f.Records, f.Lag),
 		},
 		b.System.Upkeep.DiskCheck(),
-		b.Clock.Check(b.Clock.Now()),
+		b.Ledger.Clock.Check(b.Ledger.Clock.Now()),
 	}, b.System.Upkeep.MirrorCheck()...)
-	for _, of := range b.Added.Health {
+	for _, of := range b.Ledger.Added.Health {
 		lines = append(lines, of()...)
 	}
-	titles, _ := b.Kinds.Embedded.Table("health_check")
+	titles, _ := b.Ledger.Kinds.Embedded.Table("health_check")
 	place := func(l health.Check) int {
 		return slices.IndexFunc(titles.Codes, func(c domain.Code) bool { return c.Code == l.Name })
 	}
 	slices.SortStableFunc(lines, func(a, b health.Check) int { return cmp.Compare(place(a), place(b)) })
 	for i, l := range lines {
-		lines[i].Title = cmp.Or(l.Title, b.Kinds.Embedded.Label("health_check", l.Name))
+		lines[i].Title = cmp.Or(l.Title, b.Ledger.Kinds.Embedded.Label("health_check", l.Name))
 	}
 	return lines
 }
 
 // Health says how the box is.
 func (b *Box) Health(lang string) (api.Health, error) {
-	now, quality := b.Clock.Now()
-	f := b.Figures()
-	head, err := b.Store.Head()
+	now, quality := b.Ledger.Clock.Now()
+	f := b.Ledger.Figures()
+	head, err := b.Ledger.Store.Head()
 	h := api.Health{
-		StartedAt:  b.Lifecycle.Started.UnixMilli(),
+		StartedAt:  b.Ledger.Lifecycle.Started.UnixMilli(),
 		ServerTime: now,
 		Checks:     b.Readiness(lang),
 		Clock:      timesource.ClockText(quality).In(lang),
@@ -70,7 +70,7 @@ func (b *Box) Health(lang string) (api.Health, error) {
 		Walls:      b.Features.Wall.WallList(),
 	}
 	if err == nil {
-		h.LastBackup, err = b.LastBackup()
+		h.LastBackup, err = b.Custody.LastBackup()
 	}
 	if b.System.Search.Finder != nil {
 		s := b.System.Search.Finder.Status()
@@ -81,20 +81,20 @@ func (b *Box) Health(lang string) (api.Health, error) {
 
 // AuditPage lists the audit, newest first, for the audit administrator.
 func (b *Box) AuditPage(c policy.Caller, action, object string, from, to int64, cursor string) (api.AuditPage, error) {
-	return upkeep.ReadAudit(b.Viewer(c), audit.Filter{Action: action, Object: object, From: from, To: to}, cursor, upkeep.AuditWindow)
+	return upkeep.ReadAudit(b.Views.For(c), audit.Filter{Action: action, Object: object, From: from, To: to}, cursor, upkeep.AuditWindow)
 }
 
 // housekeep removes what has expired and moves whole segments to history.
 func (b *Box) housekeep(context.Context) error {
-	if _, err := b.Local.Sweep(); err != nil {
+	if _, err := b.Ledger.Local.Sweep(); err != nil {
 		return err
 	}
-	position, err := b.Store.Position()
+	position, err := b.Ledger.Store.Position()
 	if err != nil {
 		return err
 	}
-	b.Storage.Segments.Lock()
-	defer b.Storage.Segments.Unlock()
-	_, err = b.Storage.Journal.Archive(position.Seq)
+	b.Ledger.Storage.Segments.Lock()
+	defer b.Ledger.Storage.Segments.Unlock()
+	_, err = b.Ledger.Storage.Journal.Archive(position.Seq)
 	return err
 }

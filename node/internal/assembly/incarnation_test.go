@@ -45,7 +45,7 @@ func (b *testBox) restore(image string) {
 func (c *county) reborn(b *testBox, newest uint32, foreign uint64) {
 	c.t.Helper()
 	ctx := context.Background()
-	if err := errors.Join(b.Reborn(ctx, b.ID.Incarnation(), newest, foreign), b.NotifyIncarnation(ctx)); err != nil {
+	if err := errors.Join(b.Ledger.Reborn(ctx, b.Ledger.ID.Incarnation(), newest, foreign), b.Matters.NotifyIncarnation(ctx)); err != nil {
 		c.t.Fatal(err)
 	}
 }
@@ -56,7 +56,7 @@ func (c *county) everybodyHas(records ...*domain.Record) {
 	c.t.Helper()
 	for i, box := range c.boxes {
 		for _, r := range records {
-			if have, err := box.Record(r.ID); err != nil || have.State != r.State || have.Refused {
+			if have, err := box.Ledger.Record(r.ID); err != nil || have.State != r.State || have.Refused {
 				c.t.Errorf("box %d: %s: %+v, %v", i, r.ID, have, err)
 			}
 		}
@@ -73,7 +73,7 @@ func TestI16RestoredBehindItsBack(t *testing.T) {
 	c.join(a)
 	before := a.reportHere("之前")
 	c.heal()
-	image, seq := a.image(), a.Flow.Overlay.Answered()
+	image, seq := a.image(), a.Ledger.Flow.Overlay.Answered()
 	forgotten := a.step("duty", a.reportHere("忘掉的"), "accept", matter.Input{})
 	before = a.step("duty", before, "accept", matter.Input{})
 	c.heal()
@@ -81,14 +81,14 @@ func TestI16RestoredBehindItsBack(t *testing.T) {
 	a.restore(image)
 	since := a.step("duty", a.reportHere("之后的"), "accept", matter.Input{})
 	waiting := a.reportHere("又一件")
-	c.reborn(a, a.ID.Incarnation(), seq+1)
-	if have, err := a.Record(since.ID); err != nil || have.State != since.State || have.LastA.Incarnation != a.ID.Incarnation() {
+	c.reborn(a, a.Ledger.ID.Incarnation(), seq+1)
+	if have, err := a.Ledger.Record(since.ID); err != nil || have.State != since.State || have.LastA.Incarnation != a.Ledger.ID.Incarnation() {
 		t.Fatalf("what was said again: %+v, %v", have, err)
 	}
 	waiting = a.step("duty", waiting, "accept", matter.Input{})
 	a.close()
 	a.open()
-	c.Acked[a.ID.Origin()][a.ID.Incarnation()] = 0
+	c.Acked[a.Ledger.ID.Origin()][a.Ledger.ID.Incarnation()] = 0
 	c.heal()
 	c.converged()
 	c.everybodyHas(before, forgotten, since, waiting)
@@ -103,17 +103,17 @@ func TestWhoSawWhatIsSaidAgainGoesOn(t *testing.T) {
 	c.join(countyBox)
 	c.join(a)
 	c.heal()
-	seq := a.Flow.Overlay.Answered()
+	seq := a.Ledger.Flow.Overlay.Answered()
 	first, second := a.reportHere("在屏幕上"), a.reportHere("另一份先报了")
-	image, lost := a.image(), a.ID.Incarnation()
+	image, lost := a.image(), a.Ledger.ID.Incarnation()
 	accept := func(r *domain.Record, meanwhile func()) *domain.Record {
 		t.Helper()
-		d, err := a.DraftStep(a.people["duty"], r.ID, "accept", lookup.Version(r), matter.Input{})
+		d, err := a.Matters.DraftStep(a.people["duty"], r.ID, "accept", lookup.Version(r), matter.Input{})
 		if err != nil {
 			t.Fatal(err)
 		}
 		meanwhile()
-		after, err := a.SubmitAll(context.Background(), []*matter.Draft{d})
+		after, err := a.Matters.Submit(context.Background(), d)
 		if err != nil {
 			t.Fatal("the step is refused:", err)
 		}
@@ -124,13 +124,13 @@ func TestWhoSawWhatIsSaidAgainGoesOn(t *testing.T) {
 
 	a.restore(image)
 	c.reborn(a, lost+1, seq+1)
-	second, err := a.Record(second.ID)
+	second, err := a.Ledger.Record(second.ID)
 	if err != nil {
 		t.Fatal(err)
 	}
 	said := second.LastA
 	second = accept(second, func() { c.heal() })
-	if now, err := a.Record(second.ID); err != nil || now.LastA == said {
+	if now, err := a.Ledger.Record(second.ID); err != nil || now.LastA == said {
 		t.Errorf("%+v, %v", now, err)
 	}
 	c.heal()
@@ -142,18 +142,19 @@ func TestWhoSawWhatIsSaidAgainGoesOn(t *testing.T) {
 // things that it says as soon as it runs.
 func (b *testBox) saidAgain() (n uint64) {
 	b.t.Helper()
-	err := b.Opts.Journals.Between(b.JournalFiles(), b.ID.Incarnation(), 1, b.Flow.Overlay.Answered(), func(g envelope.Replayed) error {
-		for _, raw := range g.Ops {
-			op, err := envelope.Decode(raw)
-			if err != nil {
-				return err
+	err := b.Ledger.Opts.Journals.Between(b.Ledger.JournalFiles(), b.Ledger.ID.Incarnation(), 1, b.Ledger.Flow.Overlay.Answered(),
+		func(g envelope.Replayed) error {
+			for _, raw := range g.Ops {
+				op, err := envelope.Decode(raw)
+				if err != nil {
+					return err
+				}
+				if op.Again != nil {
+					n++
+				}
 			}
-			if op.Again != nil {
-				n++
-			}
-		}
-		return nil
-	})
+			return nil
+		})
 	if err != nil {
 		b.t.Fatal(err)
 	}
@@ -168,12 +169,12 @@ func TestSayingAgainGoesOnAfterACrash(t *testing.T) {
 	c.join(countyBox)
 	c.join(a)
 	c.heal()
-	seq := a.Flow.Overlay.Answered()
+	seq := a.Ledger.Flow.Overlay.Answered()
 	var said []*domain.Record
 	for range 3 {
 		said = append(said, a.step("duty", a.reportHere("丢了位置的"), "accept", matter.Input{}))
 	}
-	through, head := a.Flow.Overlay.Answered(), a.Writer.Head
+	through, head := a.Ledger.Flow.Overlay.Answered(), a.Ledger.Writer.Head
 	a.close()
 	id, err := identity.Load(filepath.Join(a.dir, "identity"))
 	if err == nil {
@@ -183,11 +184,11 @@ func TestSayingAgainGoesOnAfterACrash(t *testing.T) {
 		t.Fatal(err)
 	}
 	a.open()
-	if told := a.Notified.Load(); told != 8 { // which is something new
+	if told := a.Matters.Notified.Load(); told != 8 { // which is something new
 		t.Fatalf("people were told of incarnation %d", told)
 	}
-	if a.ID.Incarnation() != 8 || a.saidAgain() != through-seq {
-		t.Fatalf("incarnation %d said %d of %d", a.ID.Incarnation(), a.saidAgain(), through-seq)
+	if a.Ledger.ID.Incarnation() != 8 || a.saidAgain() != through-seq {
+		t.Fatalf("incarnation %d said %d of %d", a.Ledger.ID.Incarnation(), a.saidAgain(), through-seq)
 	}
 	a.close() // nothing is said a third time, and a lost store comes to the same
 	if err := os.Remove(a.dir + "/store.db"); err != nil {
@@ -197,10 +198,10 @@ func TestSayingAgainGoesOnAfterACrash(t *testing.T) {
 	if a.saidAgain() != through-seq {
 		t.Errorf("said %d of %d", a.saidAgain(), through-seq)
 	}
-	if err := a.NotifyIncarnation(context.Background()); err != nil {
+	if err := a.Matters.NotifyIncarnation(context.Background()); err != nil {
 		t.Fatal(err)
 	}
-	if err := errors.Join(a.Settled(context.Background()), a.System.Upkeep.CheckOrder(context.Background())); err != nil {
+	if err := errors.Join(a.Ledger.Sync(context.Background()), a.System.Upkeep.CheckOrder(context.Background())); err != nil {
 		t.Error("what was said again is taken for damage:", err)
 	}
 	c.apply(a, len(c.Batches))
@@ -217,12 +218,12 @@ func TestWhatTwoLivesSayAgainCountsOnce(t *testing.T) {
 	c.join(countyBox)
 	c.join(a)
 	c.heal()
-	seq := a.Flow.Overlay.Answered()
+	seq := a.Ledger.Flow.Overlay.Answered()
 	first, second := a.reportHere("两份都有"), a.reportHere("也有")
 	image := a.image()
-	c.reborn(a, a.ID.Incarnation(), seq+1)
+	c.reborn(a, a.Ledger.ID.Incarnation(), seq+1)
 	first = a.step("duty", first, "accept", matter.Input{})
-	lost := a.ID.Incarnation()
+	lost := a.Ledger.ID.Incarnation()
 	c.live(a)
 
 	a.restore(image)
@@ -236,7 +237,7 @@ func TestWhatTwoLivesSayAgainCountsOnce(t *testing.T) {
 		if e.Op == nil || e.Op.Again == nil {
 			continue
 		}
-		if v, _, err := a.Store.Verdict(e.Op.ID()); err != nil || v.Verdict.Code != envelope.Applied {
+		if v, _, err := a.Ledger.Store.Verdict(e.Op.ID()); err != nil || v.Verdict.Code != envelope.Applied {
 			t.Errorf("%s: %+v, %v", e.Op.ID(), v.Verdict, err)
 		} else if v.Verdict.Reason == domain.ReasonAgain {
 			again++
@@ -262,7 +263,7 @@ func TestTheLostComesInAfterAll(t *testing.T) {
 	c.join(countyBox)
 	c.join(a)
 	c.heal()
-	seq, old := a.Flow.Overlay.Answered(), a.ID.Incarnation()
+	seq, old := a.Ledger.Flow.Overlay.Answered(), a.Ledger.ID.Incarnation()
 	r := a.reportHere("说了两遍")
 	c.reborn(a, old, seq+1)
 	c.live(a)
@@ -271,7 +272,7 @@ func TestTheLostComesInAfterAll(t *testing.T) {
 	c.heal()
 	c.converged()
 	c.everybodyHas(r)
-	if err := a.Reborn(context.Background(), old, 99, 0); err != nil || a.ID.Incarnation() == 100 {
+	if err := a.Ledger.Reborn(context.Background(), old, 99, 0); err != nil || a.Ledger.ID.Incarnation() == 100 {
 		t.Error(errors.Join(err, errors.New("a late word began another life")))
 	}
 }
@@ -285,7 +286,7 @@ func TestNumberGivenTwice(t *testing.T) {
 	c.join(countyBox)
 	c.join(a)
 	c.heal()
-	image, seq := a.image(), a.Flow.Overlay.Answered()
+	image, seq := a.image(), a.Ledger.Flow.Overlay.Answered()
 	first := a.reportHere("先编号的")
 	c.heal()
 	a.restore(image)
@@ -293,18 +294,18 @@ func TestNumberGivenTwice(t *testing.T) {
 	if first.Number == "" || first.Number != second.Number {
 		t.Fatalf("%q and %q", first.Number, second.Number)
 	}
-	c.reborn(a, a.ID.Incarnation(), seq+1)
+	c.reborn(a, a.Ledger.ID.Incarnation(), seq+1)
 	c.heal()
 	a.idle()
-	if r, err := a.Record(second.ID); err != nil || r.Number == first.Number {
+	if r, err := a.Ledger.Record(second.ID); err != nil || r.Number == first.Number {
 		t.Fatalf("the later matter keeps the number: %v", err)
 	}
 	third := a.reportHere("再后来的")
 	c.heal()
 	c.converged()
 	for i, box := range c.boxes {
-		kept, _ := box.Record(first.ID)
-		r, err := box.Record(second.ID)
+		kept, _ := box.Ledger.Record(first.ID)
+		r, err := box.Ledger.Record(second.ID)
 		if err != nil || kept.Number != first.Number || r.Number == first.Number || !slices.Contains(r.Aliases, first.Number) ||
 			third.Number == r.Number ||
 			third.Number == first.Number {

@@ -23,7 +23,7 @@ const firstInvented, invented, inventedWaiting = 880, 5, 2
 func AddInventedDossiers(ctx context.Context, b *Box, c policy.Caller, committee string) (err error) {
 	// Drawing does not always give the same bytes, so the number tells whether they have come.
 	first := records.KeyOf("n", records.FoldNumber(sample.New(firstInvented).Number))
-	if hits, err := b.Store.Scan(first, nil, false, 1); err != nil || len(hits) > 0 {
+	if hits, err := b.Ledger.Store.Scan(first, nil, false, 1); err != nil || len(hits) > 0 {
 		return err
 	}
 	scanner, err := sample.Open()
@@ -60,7 +60,7 @@ func AddInventedDossiers(ctx context.Context, b *Box, c policy.Caller, committee
 // inventedFor returns a sample whose pages name the committee that files it, and a round sum of a village's size.
 func inventedFor(b *Box, committee string, seed uint64) sample.Dossier {
 	d := sample.New(seed)
-	name, sum := b.Policy.Load().Name(committee), d.Sum/1000*100
+	name, sum := b.Ledger.Policy.Load().Name(committee), d.Sum/1000*100
 	local := strings.NewReplacer(d.Committee, name, strconv.Itoa(d.Sum)+"元", strconv.Itoa(sum)+"元")
 	for _, page := range d.Pages {
 		for _, row := range page {

@@ -19,7 +19,7 @@ const (
 
 // Jobs returns how each background job has fared since the box started.
 func (b *Box) Jobs() (all []api.Job) {
-	for _, s := range b.Added.Jobs.Status() {
+	for _, s := range b.Ledger.Added.Jobs.Status() {
 		job := api.Job{Name: s.Name, Failures: s.Failures, Lag: s.Lag, Parked: s.Parked}
 		if !s.LastSuccess.IsZero() {
 			job.LastSuccess = s.LastSuccess.UnixMilli()
@@ -35,7 +35,7 @@ func (b *Box) jobsCheck() (checks []health.Check) {
 	var failing, parking, behind []string
 	var parked int
 	var lag uint64
-	for _, s := range b.Added.Jobs.Status() {
+	for _, s := range b.Ledger.Added.Jobs.Status() {
 		if s.Failures >= failuresShown || errors.As(s.Err, new(*jobs.Panic)) {
 			failing = append(failing, s.Name+failedMigrations(s.Err))
 		}
@@ -50,7 +50,7 @@ func (b *Box) jobsCheck() (checks []health.Check) {
 		checks = append(checks, health.Check{Name: "jobs", Text: health.Say("%s 出错，本机会自动重试；一直不好请技术员查看日志",
 			"%s failed, and the box keeps trying. If that lasts, have a technician read the log.", strings.Join(failing, ", "))})
 	}
-	if panicked := b.Added.Jobs.Panicked(); len(panicked) > 0 {
+	if panicked := b.Ledger.Added.Jobs.Panicked(); len(panicked) > 0 {
 		checks = append(checks, health.Check{Name: "jobs", Text: health.Say("%s 一天内出现过程序错误，本机仍在运行；请技术员查看日志",
 			"%s met a program error within the last day, and the box went on. Have a technician read the log.", strings.Join(panicked, ", "))})
 	}

@@ -29,19 +29,19 @@ func TestFailingJobIsNamedAndStopsNothing(t *testing.T) {
 	b.close()
 	box := newBox(ledger.Options{Dir: b.dir, Clock: b.clock, Journals: testJournals{}, Marks: &smallMarks, ManualJobs: true})
 	broken := errors.New("张建国.csv cannot be read")
-	box.Added.Jobs.Add(jobs.Job{Name: "test.fail", Every: time.Minute, Run: func(context.Context) error { return broken }})
+	box.Ledger.Added.Jobs.Add(jobs.Job{Name: "test.fail", Every: time.Minute, Run: func(context.Context) error { return broken }})
 	var laterHookRan atomic.Bool
-	box.StepHooks.Due = append(box.StepHooks.Due, func(context.Context, string, int64) error { panic("a broken file") },
+	box.Matters.StepHooks.Due = append(box.Matters.StepHooks.Due, func(context.Context, string, int64) error { panic("a broken file") },
 		func(context.Context, string, int64) error { laterHookRan.Store(true); return nil })
 	var err error
 	if b.Box, err = start(box); err != nil {
 		t.Fatal(err)
 	}
-	if err := b.Supervise(t.Context()); !errors.As(err, new(*jobs.Panic)) || !laterHookRan.Load() {
+	if err := b.Matters.Supervise(t.Context()); !errors.As(err, new(*jobs.Panic)) || !laterHookRan.Load() {
 		t.Errorf("a panic in one feature gives %v, and the next ran: %v", err, laterHookRan.Load())
 	}
 	for range failuresShown {
-		if err := b.Added.Jobs.RunNow(t.Context(), "test.fail"); !errors.Is(err, broken) {
+		if err := b.Ledger.Added.Jobs.RunNow(t.Context(), "test.fail"); !errors.Is(err, broken) {
 			t.Fatal(err)
 		}
 	}
@@ -61,7 +61,7 @@ func TestParkedRecordIsNamedAndSurvivesARestart(t *testing.T) {
 	restart := func() error {
 		b.close()
 		box := newBox(ledger.Options{Dir: b.dir, Clock: b.clock, Journals: testJournals{}, Marks: &smallMarks, ManualJobs: true})
-		box.Added.Jobs.AddConsumer(jobs.Consumer{Name: "test.read", Kinds: []string{"event"},
+		box.Ledger.Added.Jobs.AddConsumer(jobs.Consumer{Name: "test.read", Kinds: []string{"event"},
 			Handle: func(_ context.Context, r *domain.Record) error {
 				if broken && r.ID == bad.ID {
 					panic("a broken record")
@@ -73,7 +73,7 @@ func TestParkedRecordIsNamedAndSurvivesARestart(t *testing.T) {
 		if b.Box, err = start(box); err != nil {
 			t.Fatal(err)
 		}
-		return b.Added.Jobs.RunUntilIdle(t.Context())
+		return b.Ledger.Added.Jobs.RunUntilIdle(t.Context())
 	}
 	named := func() bool {
 		return strings.Contains(fmt.Sprint(b.Readiness("en")), "test.read cannot process some records (1)")
@@ -115,11 +115,11 @@ func (b *testBox) overtaken(unchecked bool, slip func(), write func(context.Cont
 func TestJobsWriteIsRefusedIfItsRecordMoved(t *testing.T) {
 	t.Parallel()
 	note := func(ctx context.Context, b *testBox, r *domain.Record) error {
-		_, err := b.Step(ctx, b.people["duty"], r.ID, "note", "", matter.Input{Note: "在办"})
+		_, err := b.Matters.Step(ctx, b.people["duty"], r.ID, "note", "", matter.Input{Note: "在办"})
 		return err
 	}
 	ring := func(ctx context.Context, b *testBox, r *domain.Record) error {
-		return b.Raise(ctx, matter.Alarm{Reason: "manual", Level: 3, Record: r.ID})
+		return b.Matters.RaiseAlarm(ctx, matter.Alarm{Reason: "manual", Level: 3, Record: r.ID})
 	}
 	twice := func(ctx context.Context, b *testBox, r *domain.Record) error {
 		return errors.Join(note(ctx, b, r), note(ctx, b, r))
@@ -163,18 +163,18 @@ func TestJobsWriteIsRefusedIfASeatMoved(t *testing.T) {
 	alarm := matter.Alarm{Reason: "manual", Level: 3, Record: r.ID}
 	sits := false
 	got := a.overtaken(false, func() {
-		sits = a.Sits(township)
+		sits = a.Ledger.HoldsSeat(township)
 		c.seat(township, top, 2)
 		c.apply(a, len(c.Batches))
 	}, func(ctx context.Context) error {
 		if !sits {
 			return nil
 		}
-		sits = a.Sits(township)
-		_, err := a.CreateWith(ctx, a.BoxCaller(), alarm.ID(), records.KindAlarm, "", alarm.Input(), nil)
+		sits = a.Ledger.HoldsSeat(township)
+		_, err := a.Matters.CreateWith(ctx, a.Ledger.OwnCaller(), alarm.ID(), records.KindAlarm, "", alarm.Input(), nil)
 		return err
 	})
-	if _, err := a.Record(alarm.ID()); !slices.Equal(got, []error{errs.ErrStale, nil}) || !errors.Is(err, errs.ErrNotFound) {
+	if _, err := a.Ledger.Record(alarm.ID()); !slices.Equal(got, []error{errs.ErrStale, nil}) || !errors.Is(err, errs.ErrNotFound) {
 		t.Errorf("the writes gave %v, and reading the alarm gives %v", got, err)
 	}
 }
@@ -191,7 +191,7 @@ func TestDeadlineCheckMissesNoAcceptance(t *testing.T) {
 		}
 		return nil, nil
 	}
-	b.StepHooks.Steps = append(b.StepHooks.Steps, matter.StepHook{Compute: slip})
+	b.Matters.StepHooks.Steps = append(b.Matters.StepHooks.Steps, matter.StepHook{Compute: slip})
 	b.clock.advance(10 * 24 * time.Hour)
 	b.idle()
 	overdue := func(r *domain.Record) bool {
@@ -223,7 +223,7 @@ func TestAllJobsRunWhilePeopleWork(t *testing.T) {
 			}
 			runners.Go(func() {
 				for ; ctx.Err() == nil; time.Sleep(20*time.Millisecond + rand.N(100*time.Millisecond)) {
-					if err := box.Added.Jobs.RunNow(ctx, job.Name); errors.As(err, new(*jobs.Panic)) {
+					if err := box.Ledger.Added.Jobs.RunNow(ctx, job.Name); errors.As(err, new(*jobs.Panic)) {
 						t.Errorf("%s: %v", job.Name, err)
 					}
 				}

@@ -14,7 +14,7 @@ func TestWhatIsBeingWrittenIsNoDamage(t *testing.T) {
 	t.Parallel()
 	b := newTestBox(t)
 	b.report("duty", "已答复的事")
-	path, end := b.Storage.Journal.End()
+	path, end := b.Ledger.Storage.Journal.End()
 	f, err := os.OpenFile(path, os.O_WRONLY, 0)
 	if err != nil {
 		t.Fatal(err)
@@ -30,11 +30,11 @@ func TestWhatIsBeingWrittenIsNoDamage(t *testing.T) {
 	var damage *envelope.DamageError
 	seen := uint64(0)
 	visit := func(g envelope.Replayed) error { seen = g.Head.Seq; return nil }
-	if err := b.Opts.Journals.Range(b.JournalFiles(), visit); !errors.As(err, &damage) {
+	if err := b.Ledger.Opts.Journals.Range(b.Ledger.JournalFiles(), visit); !errors.As(err, &damage) {
 		t.Fatalf("it does not look damaged: %v", err)
 	}
-	incarnation, last := b.Said()
-	if err := b.EachAnsweredUpTo(incarnation, last, visit); err != nil || seen != last {
+	incarnation, last := b.Ledger.LastWrite()
+	if err := b.Ledger.EachAnsweredUpTo(incarnation, last, visit); err != nil || seen != last {
 		t.Errorf("%d of %d, %v", seen, last, err)
 	}
 }

@@ -54,26 +54,27 @@ func TestManualKindIsAdoptedAndWalked(t *testing.T) {
 	}
 	const kind = township + "/bench"
 	fields := map[string]any{"title": "河边长椅", "damage": "leg", "village": village}
-	r, err := b.Create(ctx, b.people["grid"], kind, "", matter.Input{Fields: fields})
+	r, err := b.Matters.Create(ctx, b.people["grid"], kind, "", matter.Input{Fields: fields})
 	if err != nil {
 		t.Fatal(err)
 	}
 	if r.Number != "枫椅〔2026〕001号" {
 		t.Errorf("number %s", r.Number)
 	}
-	view, err := b.View(b.people["duty"], r.ID)
+	view, err := b.Views.Page(b.people["duty"], r.ID)
 	if err != nil || view.Fields["damage"].Text != "椅腿损坏" || view.Clock == nil || view.Clock.DueAt == 0 {
 		t.Errorf("view %+v %v", view.Fields, err)
 	}
 	fields["damage"] = "roof"
-	if _, err := b.Create(ctx, b.people["grid"], kind, "", matter.Input{Fields: fields}); !fixture.RefusedAs(err, "damage: unknown_code") {
+	if _, err := b.Matters.Create(ctx, b.people["grid"], kind, "", matter.Input{Fields: fields}); !fixture.RefusedAs(err,
+		"damage: unknown_code") {
 		t.Errorf("a code of no table: %v", err)
 	}
 	b.clock.advance(30 * 24 * time.Hour)
-	if err := b.Supervise(ctx); err != nil {
+	if err := b.Matters.Supervise(ctx); err != nil {
 		t.Fatal(err)
 	}
-	if r, err = b.Record(r.ID); err != nil || r.HighestCard() != records.Red {
+	if r, err = b.Ledger.Record(r.ID); err != nil || r.HighestCard() != records.Red {
 		t.Errorf("card %q after a month, %v", r.HighestCard(), err)
 	}
 	r = b.step("duty", r, "repair", matter.Input{Fields: map[string]any{"count": 2}})
@@ -90,18 +91,19 @@ func TestManualKindIsAdoptedAndWalked(t *testing.T) {
 		t.Fatalf("%+v %v", out, err)
 	}
 	fields["damage"] = "board"
-	newer, err := b.Create(ctx, b.people["grid"], kind, "", matter.Input{Fields: fields})
+	newer, err := b.Matters.Create(ctx, b.people["grid"], kind, "", matter.Input{Fields: fields})
 	if err != nil || newer.Definition.Version != 2 || r.Definition.Version != 1 {
 		t.Errorf("versions %d and %d, %v", newer.Definition.Version, r.Definition.Version, err)
 	}
-	if v, err := b.View(b.people["duty"], newer.ID); err != nil || v.Clock == nil || v.Clock.DueAt != newer.CreatedAt+2*records.HourMilli ||
+	if v, err := b.Views.Page(b.people["duty"], newer.ID); err != nil || v.Clock == nil ||
+		v.Clock.DueAt != newer.CreatedAt+2*records.HourMilli ||
 		v.Clock.Rule != "修复时限 2小时" {
 		t.Errorf("clock %+v, %v", v.Clock, err)
 	}
 	b.check()
 	b.close()
 	b.open() // the kinds come back with the journal
-	if _, err := b.Create(ctx, b.people["grid"], kind, "", matter.Input{Fields: fields}); err != nil {
+	if _, err := b.Matters.Create(ctx, b.people["grid"], kind, "", matter.Input{Fields: fields}); err != nil {
 		t.Fatal(err)
 	}
 }
@@ -148,11 +150,12 @@ func TestMisreadKindIsRefused(t *testing.T) {
 		api.DefinitionInput{YAML: fixture.ManualKind(t)}); err != nil {
 		t.Fatal(err)
 	}
-	ref := b.Policy.Load().Current[township+"/bench"]
+	ref := b.Ledger.Policy.Load().Current[township+"/bench"]
 	var misread *errs.MisreadError
-	_, err := b.CreateWith(ctx, b.Technician(), matter.NewRecordID(), records.KindDefinition, "", matter.Input{Fields: map[string]any{
-		"kind": ref.ID, "version": int64(2),
-		"lines": strings.Split(strings.Replace(fixture.ManualKind(t), "version: 1\nlevel", "version: 2\nlevel", 1), "\n")}}, nil)
+	_, err := b.Matters.CreateWith(ctx, b.Matters.Technician(), matter.NewRecordID(), records.KindDefinition, "",
+		matter.Input{Fields: map[string]any{
+			"kind": ref.ID, "version": int64(2),
+			"lines": strings.Split(strings.Replace(fixture.ManualKind(t), "version: 1\nlevel", "version: 2\nlevel", 1), "\n")}}, nil)
 	if !errors.As(err, &misread) {
 		t.Fatalf("a definition under another hash: %v", err)
 	}
@@ -182,21 +185,21 @@ func (b *testBox) readOtherwise(id envelope.RecordID) {
 			b.t.Fatal(err)
 		}
 	}
-	must(b.Settled(context.Background()))
-	r, _, err := b.Store.Record(id)
+	must(b.Ledger.Sync(context.Background()))
+	r, _, err := b.Ledger.Store.Record(id)
 	must(err)
-	feeds, err := b.Derive(r)
+	feeds, err := b.Ledger.Derive(r)
 	must(err)
-	position, err := b.Store.Position()
+	position, err := b.Ledger.Store.Position()
 	must(err)
-	applied, err := b.Store.Applied()
+	applied, err := b.Ledger.Store.Applied()
 	must(err)
 	lines := r.List("lines")
 	for i, l := range lines {
 		lines[i] = strings.Replace(l, "max: 60}", "max: 61}", 1)
 	}
-	must(b.Store.Stage(store.Batch{Position: position, Applied: applied, Rows: []store.Row{{Record: r, Derived: feeds}}}))
-	must(b.Store.Commit(1))
+	must(b.Ledger.Store.Stage(store.Batch{Position: position, Applied: applied, Rows: []store.Row{{Record: r, Derived: feeds}}}))
+	must(b.Ledger.Store.Commit(1))
 	b.close()
 }
 
@@ -265,18 +268,18 @@ func TestRaisedPolicyKindsReadOldJournals(t *testing.T) {
 	if b.Box, err = Open(o); err != nil {
 		t.Fatal(err)
 	}
-	if v, err := b.View(b.people["duty"], r.ID); err != nil || v.Title != "旧版本登记" {
+	if v, err := b.Views.Page(b.people["duty"], r.ID); err != nil || v.Title != "旧版本登记" {
 		t.Fatalf("%+v %v", v.Title, err)
 	}
 	for _, id := range records.PolicyKinds {
 		want, _ := o.Kinds.Kind(id)
-		if got := b.Policy.Load().Current[id]; got != want.Ref {
+		if got := b.Ledger.Policy.Load().Current[id]; got != want.Ref {
 			t.Errorf("%s follows version %d", id, got.Version)
 		}
 	}
 	made, _, err := b.System.People.CreateAccount(
 		context.Background(),
-		b.Technician(),
+		b.Matters.Technician(),
 		policy.NewAccount{Username: "new01", Name: "新人", Grants: []domain.Grant{{Role: domain.RoleGridMember, Organisation: village}}},
 	)
 	if err != nil || made.Definition.Version != 2 {

@@ -31,7 +31,7 @@ func TestClocksThatEndInAStep(t *testing.T) {
 		return b.step("duty", r, "verify", matter.Input{}).ID.String()
 	}
 	closes, asked := verified("路灯"), verified("还有申请")
-	p, err := b.Create(
+	p, err := b.Matters.Create(
 		ctx,
 		b.people["petition"],
 		"petition",
@@ -58,7 +58,7 @@ func TestClocksThatEndInAStep(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		r, err := b.Record(rid)
+		r, err := b.Ledger.Record(rid)
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -69,7 +69,7 @@ func TestClocksThatEndInAStep(t *testing.T) {
 		event, petition string
 	}{{6 * 24 * time.Hour, "verified", "replied"}, {2 * 24 * time.Hour, "closed", "replied"}, {25 * 24 * time.Hour, "closed", "closed"}} {
 		b.clock.advance(c.after)
-		if err := b.Supervise(ctx); err != nil {
+		if err := b.Matters.Supervise(ctx); err != nil {
 			t.Fatal(err)
 		}
 		if state(closes) != c.event || state(p.ID.String()) != c.petition || state(asked) != "verified" {
@@ -83,7 +83,7 @@ func TestClocksThatEndInAStep(t *testing.T) {
 			)
 		}
 	}
-	if r, _ := b.Record(p.ID); r.Text("close_reason") != "no_review" || r.Steps[len(r.Steps)-1].Actor.Role != "box" {
+	if r, _ := b.Ledger.Record(p.ID); r.Text("close_reason") != "no_review" || r.Steps[len(r.Steps)-1].Actor.Role != "box" {
 		t.Errorf("closed by %s for %s", r.Steps[len(r.Steps)-1].Actor.Role, r.Text("close_reason"))
 	}
 	b.check()

@@ -29,7 +29,7 @@ func TestARestrictionWithoutEffectHoldsUntilItIsDecided(t *testing.T) {
 				Fields: map[string]any{"restricted": "informer", "accused": []string{mayor}, "assigned": []string{a.who("duty")}}})
 			keptOut := func(when string) {
 				t.Helper()
-				if _, err := a.View(a.people["mayor"], r.ID); !errors.Is(err, errs.ErrNotFound) || a.decision("mayor", r.ID) != nil {
+				if _, err := a.Views.Page(a.people["mayor"], r.ID); !errors.Is(err, errs.ErrNotFound) || a.decision("mayor", r.ID) != nil {
 					t.Errorf("%s the accused has the matter or its card: %v", when, err)
 				}
 			}

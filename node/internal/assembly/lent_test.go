@@ -33,13 +33,13 @@ func TestSeatGoesHome(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	taken, err := countyBox.Step(ctx, a.people["duty"], old.ID, "offer", lookup.Version(old), offerTo("330681"))
+	taken, err := countyBox.Matters.Step(ctx, a.people["duty"], old.ID, "offer", lookup.Version(old), offerTo("330681"))
 	if err != nil {
 		t.Fatal(err)
 	}
 	countyBox.step("duty", taken, "take_over", quoting(taken))
 	c.live(countyBox)
-	image, said := a.image(), a.Flow.Overlay.Answered()
+	image, said := a.image(), a.Ledger.Flow.Overlay.Answered()
 
 	c.seat(township, a, 3)
 	c.everywhere()
@@ -53,7 +53,7 @@ func TestSeatGoesHome(t *testing.T) {
 			t.Errorf("who signs in there is told %v", err)
 		}
 	}
-	if guests := countyBox.ID.Guests(); len(guests) > 0 {
+	if guests := countyBox.Ledger.ID.Guests(); len(guests) > 0 {
 		t.Errorf("it keeps the keys of %v", guests)
 	}
 	before := len(c.Batches)
@@ -79,19 +79,19 @@ func TestSeatGoesHome(t *testing.T) {
 	countyBox.open()
 	a.restore(image) // it had the old keys alone
 	c.apply(a, len(c.Batches))
-	c.reborn(a, a.ID.Incarnation(), said+1)
+	c.reborn(a, a.Ledger.ID.Incarnation(), said+1)
 	c.heal()
 	if title := countyBox.titleAt(countyBox.people["duty"], old.ID); title != "出借之前" {
 		t.Errorf("the county reads %q of its own matter", title)
 	}
-	if r, err := countyBox.Record(old.ID); err != nil || len(r.Appended) > 0 {
+	if r, err := countyBox.Ledger.Record(old.ID); err != nil || len(r.Appended) > 0 {
 		t.Errorf("granted what was given at once: %+v, %v", r.Appended, err)
 	}
 	if title := a.titleAt(a.people["duty"], written.ID); title != "回来以后的" {
 		t.Errorf("restored, it reads %q", title)
 	}
 	c.attends(a)
-	if k, ok := a.ID.Keys(township); !ok || k.Version < 2 {
+	if k, ok := a.Ledger.ID.Keys(township); !ok || k.Version < 2 {
 		t.Errorf("restored, it seals with version %d", k.Version)
 	}
 	c.converged()
@@ -106,11 +106,11 @@ func TestKeysAreRenewedOnceTheSeatIsBack(t *testing.T) {
 	sealsWith := func(when string, want uint32) {
 		t.Helper()
 		c.attends(a, a)
-		if k, _ := a.ID.Keys(township); k.Version != want {
+		if k, _ := a.Ledger.ID.Keys(township); k.Version != want {
 			t.Errorf("%s it seals with version %d, want %d", when, k.Version, want)
 		}
 	}
-	if err := a.ID.SetExtra(map[string]string{ledger.ExtraLent: "2"}); err != nil {
+	if err := a.Ledger.ID.SetExtra(map[string]string{ledger.ExtraLent: "2"}); err != nil {
 		t.Fatal(err)
 	}
 	sealsWith("while the seat is leaving", 1)
@@ -156,7 +156,8 @@ func TestLateWorkIsDecidedWhereTheSeatIs(t *testing.T) {
 	if steps, adoptable, _ := cards(countyBox); steps != 1 || adoptable != 1 {
 		t.Errorf("where the seat is, %d steps are shown and %d can be adopted", steps, adoptable)
 	}
-	if steps, adoptable, told := cards(a); steps != 1 || adoptable != 0 || !strings.Contains(told, countyBox.Policy.Load().Name("330681")) {
+	if steps, adoptable, told := cards(a); steps != 1 || adoptable != 0 ||
+		!strings.Contains(told, countyBox.Ledger.Policy.Load().Name("330681")) {
 		t.Errorf("at home %d steps are shown, %d to be adopted: %s", steps, adoptable, told)
 	}
 	countyBox.close() // a start forgets nobody

@@ -67,34 +67,34 @@ func TestUpgradeCanBeTakenBack(t *testing.T) {
 	t.Parallel()
 	b := newTestBoxAt(t, 1)
 	ctx := context.Background()
-	if err := b.ID.SetExtra(map[string]string{ledger.ExtraLevel: ""}); err != nil { // founded by the first release
+	if err := b.Ledger.ID.SetExtra(map[string]string{ledger.ExtraLevel: ""}); err != nil { // founded by the first release
 		t.Fatal(err)
 	}
 	b.close()
 	b.openAs(ledger.Options{Kinds: releaseWithLevel(t, "event")})
-	before := b.Policy.Load().Current["event"]
-	if before.Version >= 99 || b.Level() != 1 || b.NeededLevel() != 1 {
-		t.Fatalf("version %d, level %d, needed %d", before.Version, b.Level(), b.NeededLevel())
+	before := b.Ledger.Policy.Load().Current["event"]
+	if before.Version >= 99 || b.Ledger.Level() != 1 || b.Custody.NeededLevel() != 1 {
+		t.Fatalf("version %d, level %d, needed %d", before.Version, b.Ledger.Level(), b.Custody.NeededLevel())
 	}
 	newer := strings.Replace(fixture.ManualKind(t), "\nlevel: 1\n", "\nlevel: 2\n", 1)
 	var wrong *errs.InputError
-	if _, err := b.AdoptDefinition(ctx, b.admin(domain.RoleSystemAdmin), []byte(newer)); !errors.As(err, &wrong) ||
+	if _, err := b.Matters.AdoptDefinition(ctx, b.admin(domain.RoleSystemAdmin), []byte(newer)); !errors.As(err, &wrong) ||
 		wrong.Fields[0].Code != "newer_rules" {
 		t.Fatalf("a kind that needs the next level: %v", err)
 	}
 	if r := b.report("duty", "升级之后登记"); r.Definition != before {
 		t.Fatalf("a matter follows %v", r.Definition)
 	}
-	if err := b.RaiseLevel(ctx, envelope.Level+1); !errors.Is(err, custody.ErrLevel) {
+	if err := b.Matters.RaiseLevel(ctx, envelope.Level+1); !errors.Is(err, custody.ErrLevel) {
 		t.Errorf("a level that nobody knows: %v", err)
 	}
-	if err := b.RaiseLevel(ctx, 2); err != nil {
+	if err := b.Matters.RaiseLevel(ctx, 2); err != nil {
 		t.Fatal(err)
 	}
-	if r := b.report("duty", "启用之后登记"); r.Definition.Version != 99 || b.NeededLevel() != 2 {
-		t.Errorf("a matter follows version %d, needed %d", r.Definition.Version, b.NeededLevel())
+	if r := b.report("duty", "启用之后登记"); r.Definition.Version != 99 || b.Custody.NeededLevel() != 2 {
+		t.Errorf("a matter follows version %d, needed %d", r.Definition.Version, b.Custody.NeededLevel())
 	}
-	if _, err := b.AdoptDefinition(ctx, b.admin(domain.RoleSystemAdmin), []byte(newer)); err != nil {
+	if _, err := b.Matters.AdoptDefinition(ctx, b.admin(domain.RoleSystemAdmin), []byte(newer)); err != nil {
 		t.Error(err)
 	}
 	b.check()
@@ -108,14 +108,14 @@ func TestKindsComeWithTheirLevel(t *testing.T) {
 	top.close()
 	top.openAs(ledger.Options{Kinds: releaseWithLevel(t, "event")})
 	var level atomic.Uint32
-	top.ConnectLevel(func() uint16 { return uint16(level.Load()) })
+	top.Ledger.ConnectLevel(func() uint16 { return uint16(level.Load()) })
 	for i, want := range []bool{false, true} {
 		in := uint32(i + 1)
 		level.Store(in)
 		if err := top.tend(context.Background()); err != nil {
 			t.Fatal(err)
 		}
-		if came := top.Policy.Load().Current["event"].Version == 99; came != want {
+		if came := top.Ledger.Policy.Load().Current["event"].Version == 99; came != want {
 			t.Errorf("at level %d the kind came: %v", in, came)
 		}
 	}
@@ -145,8 +145,8 @@ func TestNewBoxForAnOlderCounty(t *testing.T) {
 	if _, err := b.Found(context.Background(), f); err != nil {
 		t.Fatal(err)
 	}
-	if b.Level() != 1 || b.NeededLevel() != 1 {
-		t.Errorf("level %d, needed %d", b.Level(), b.NeededLevel())
+	if b.Ledger.Level() != 1 || b.Custody.NeededLevel() != 1 {
+		t.Errorf("level %d, needed %d", b.Ledger.Level(), b.Custody.NeededLevel())
 	}
 }
 
@@ -157,19 +157,19 @@ func TestUnreadableKindStopsApplyingAlone(t *testing.T) {
 	t.Parallel()
 	c, top, town, _ := federation(t)
 	ctx := context.Background()
-	if _, err := top.AdoptDefinition(ctx, top.BoxCaller(),
-		[]byte(strings.ReplaceAll(fixture.ManualKind(t), township, top.Organisation()))); err != nil {
+	if _, err := top.Matters.AdoptDefinition(ctx, top.Ledger.OwnCaller(),
+		[]byte(strings.ReplaceAll(fixture.ManualKind(t), township, top.Ledger.Organisation()))); err != nil {
 		t.Fatal(err)
 	}
 	c.live(top)
 	c.laterKind()
-	place := town.County.Place.Load().Index.N
-	if _, err := town.Apply(ctx, c.Batches[place:]); !errors.Is(err, envelope.ErrNewer) {
+	place := town.Ledger.County.Place.Load().Index.N
+	if _, err := town.Ledger.Apply(ctx, c.Batches[place:]); !errors.Is(err, envelope.ErrNewer) {
 		t.Fatalf("a kind that cannot be read: %v", err)
 	}
 	for range 2 {
 		r := town.reportHere("照常登记")
-		if v, err := town.View(town.people["duty"], r.ID); err != nil || v.Title != "照常登记" {
+		if v, err := town.Views.Page(town.people["duty"], r.ID); err != nil || v.Title != "照常登记" {
 			t.Fatalf("%q %v", v.Title, err)
 		}
 		town.close()

@@ -28,10 +28,10 @@ func TestRaisedListsAreDerivedAgain(t *testing.T) {
 	key := records.KeyOf("zz-test")
 	listed := func() int {
 		t.Helper()
-		if err := b.CarriedIn(context.Background()); err != nil {
+		if err := b.Ledger.CarriedIn(context.Background()); err != nil {
 			t.Fatal(err)
 		}
-		page, err := b.Store.Scan(key, nil, false, 10)
+		page, err := b.Ledger.Store.Scan(key, nil, false, 10)
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -51,7 +51,7 @@ func TestRaisedListsAreDerivedAgain(t *testing.T) {
 		b.close()
 		b.lists[0].Version = version
 		b.open()
-		if err := b.RenewLists(context.Background()); err != nil || listed() != want {
+		if err := b.Lookup.RenewLists(context.Background()); err != nil || listed() != want {
 			t.Fatalf("version %d: %v, listed %d times, want %d", version, err, listed(), want)
 		}
 	}
@@ -67,17 +67,17 @@ func TestListsOfAnEarlierReleaseAreDerivedAgain(t *testing.T) {
 	t.Parallel()
 	b := newTestBox(t)
 	r := b.report("grid", "两家争水")
-	if err := b.CarriedIn(context.Background()); err != nil {
+	if err := b.Ledger.CarriedIn(context.Background()); err != nil {
 		t.Fatal(err)
 	}
 	then := store.Derived{Index: [][]byte{records.At(records.KeyOf("h", r.Holder), 1, r.ID)}}
 	batch := store.Batch{Rederive: true, Rows: []store.Row{{Record: r, Derived: then}}}
-	if err := errors.Join(b.Store.Stage(batch), b.Store.Commit(1), b.Store.HoldLists(nil)); err != nil {
+	if err := errors.Join(b.Ledger.Store.Stage(batch), b.Ledger.Store.Commit(1), b.Ledger.Store.HoldLists(nil)); err != nil {
 		t.Fatal(err)
 	}
 	b.close()
 	b.open()
-	if err := b.RenewLists(context.Background()); err != nil { // which the start has begun, and a check waits for
+	if err := b.Lookup.RenewLists(context.Background()); err != nil { // which the start has begun, and a check waits for
 		t.Fatal(err)
 	}
 	b.check()
@@ -93,21 +93,21 @@ func TestCheckFinishesDerivingDueTimes(t *testing.T) {
 		b.idle()
 		before := store.Derived{Index: [][]byte{records.At(records.KeyOf("h", r.Holder), 1, r.ID)}}
 		batch := store.Batch{Rederive: true, Rows: []store.Row{{Record: r, Derived: before}}}
-		if err := errors.Join(b.CarriedIn(t.Context()), b.Store.Stage(batch), b.Store.Commit(1)); err != nil {
+		if err := errors.Join(b.Ledger.CarriedIn(t.Context()), b.Ledger.Store.Stage(batch), b.Ledger.Store.Commit(1)); err != nil {
 			t.Fatal(err)
 		}
-		o := CheckOptions{Journals: b.Opts.Journals, Progress: func(string, int64, int64) {}}
+		o := CheckOptions{Journals: b.Ledger.Opts.Journals, Progress: func(string, int64, int64) {}}
 		report, err := b.Check(t.Context(), o)
 		if err != nil || len(report.Problems) != 1 {
 			t.Fatalf("a wrong due time gives %q, %v", report.Problems, err)
 		}
-		if err := b.Local.Delete("box", []byte(lookup.KeyDeadlines)); err != nil {
+		if err := b.Ledger.Local.Delete("box", []byte(lookup.KeyDeadlines)); err != nil {
 			t.Fatal(err)
 		}
 		if running {
 			report, err = b.Check(t.Context(), o)
 		} else {
-			dir := b.Opts.Dir
+			dir := b.Ledger.Opts.Dir
 			b.close()
 			report, err = Check(t.Context(), dir, o)
 			b.open()
@@ -126,7 +126,7 @@ func TestAnUpgradeDerivesOpenMattersFirstAndTheArchiveOnce(t *testing.T) {
 		matter.Input{Inputs: map[string]any{"reason": firstCode(t, b, "reject_reason")}, Note: "不属实"})
 	open := b.report("grid", "新事")
 	b.idle()
-	if err := b.Local.Delete("box", []byte(lookup.KeyDeadlines)); err != nil { // Due times are outdated too.
+	if err := b.Ledger.Local.Delete("box", []byte(lookup.KeyDeadlines)); err != nil { // Due times are outdated too.
 		t.Fatal(err)
 	}
 	b.close()
@@ -179,7 +179,7 @@ func TestAnImportFinishesWhileIndexesAreRenewed(t *testing.T) {
 	<-reached
 	b.importFile("event", fixture.OldEvents)
 	close(imported)
-	if err := b.RenewLists(t.Context()); err != nil { // This waits for the job.
+	if err := b.Lookup.RenewLists(t.Context()); err != nil { // This waits for the job.
 		t.Fatal(err)
 	}
 	b.check()

@@ -18,18 +18,18 @@ func TestMergeHasBothHalves(t *testing.T) {
 	child := b.step("duty", b.report("duty", "先报的"), "accept", matter.Input{})
 	b.clock.advance(26 * time.Hour)
 	parent := b.step("duty", b.report("duty", "后报的"), "accept", matter.Input{})
-	if err := b.Settled(context.Background()); err != nil {
+	if err := b.Ledger.Sync(context.Background()); err != nil {
 		t.Fatal(err)
 	}
-	v := b.Viewer(b.people["duty"])
+	v := b.Views.For(b.people["duty"])
 	due := func(title string) int64 {
 		t.Helper()
-		r, err := b.Record(parent.ID)
+		r, err := b.Ledger.Record(parent.ID)
 		if err != nil {
 			t.Fatal(err)
 		}
 		def, _ := v.Policy.Definition(r.Definition)
-		list, err := b.Deadlines(v.Policy, def, r)
+		list, err := b.Ledger.Deadlines(v.Policy, def, r)
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -43,22 +43,22 @@ func TestMergeHasBothHalves(t *testing.T) {
 	}
 	own := due("before")
 	reason := firstCode(t, b, "merge_reason")
-	if _, err := b.Step(context.Background(), b.people["duty"], child.ID, "merge_into", "",
+	if _, err := b.Matters.Step(context.Background(), b.people["duty"], child.ID, "merge_into", "",
 		matter.Input{Inputs: map[string]any{"record": "没有这件", "reason": reason}}); !fixture.RefusedAs(err, "record: unknown_record") {
 		t.Fatalf("merged into nothing: %v", err)
 	}
 	b.step("duty", child, "merge_into", matter.Input{Inputs: map[string]any{"record": parent.Number, "reason": reason}})
-	merged, err := b.Record(child.ID)
+	merged, err := b.Ledger.Record(child.ID)
 	if err != nil || !merged.Merged() {
 		t.Fatal("the child has no parent", err)
 	}
 	if due("merged") >= own {
 		t.Fatal("the earlier deadline does not count")
 	}
-	if p, _ := b.Record(parent.ID); len(p.Children) != 1 {
+	if p, _ := b.Ledger.Record(parent.ID); len(p.Children) != 1 {
 		t.Fatal("the parent does not know its child")
 	}
-	if _, err := b.Step(context.Background(), b.people["duty"], child.ID, "resolve", "",
+	if _, err := b.Matters.Step(context.Background(), b.people["duty"], child.ID, "resolve", "",
 		matter.Input{Fields: map[string]any{"result": "x"}}); !fixture.RefusedAs(err, "record_merged") {
 		t.Fatalf("worked on a merged record: %v", err)
 	}
@@ -82,12 +82,12 @@ func TestMergeByShortNumber(t *testing.T) {
 	b := newTestBox(t)
 	parent := b.step("duty", b.report("duty", "大桥开裂"), "accept", matter.Input{})
 	child := b.step("duty", b.report("duty", "桥上有裂缝"), "accept", matter.Input{})
-	if err := b.Settled(context.Background()); err != nil {
+	if err := b.Ledger.Sync(context.Background()); err != nil {
 		t.Fatal(err)
 	}
 	reason := firstCode(t, b, "merge_reason")
 	for _, none := range []string{"", "9", "2"} { // 2 is the matter itself
-		if _, err := b.Step(context.Background(), b.people["duty"], child.ID, "merge_into", "",
+		if _, err := b.Matters.Step(context.Background(), b.people["duty"], child.ID, "merge_into", "",
 			matter.Input{Inputs: map[string]any{"record": none, "reason": reason}}); !fixture.RefusedAs(err, "record: unknown_record") {
 			t.Errorf("merged into %q: %v", none, err)
 		}
@@ -103,7 +103,7 @@ func TestMergedIsAsUrgent(t *testing.T) {
 	t.Parallel()
 	b := newTestBox(t)
 	urgent := func(title, urgency string) *domain.Record {
-		r, err := b.Create(
+		r, err := b.Matters.Create(
 			context.Background(),
 			b.people["duty"],
 			"event",
@@ -124,7 +124,7 @@ func TestMergedIsAsUrgent(t *testing.T) {
 			"merge_into",
 			matter.Input{Inputs: map[string]any{"record": parent.ID.String(), "reason": firstCode(t, b, "merge_reason")}},
 		)
-		if r, err := b.Record(parent.ID); err != nil || r.Text("urgency") != c[2] {
+		if r, err := b.Ledger.Record(parent.ID); err != nil || r.Text("urgency") != c[2] {
 			t.Errorf("%v: %s %v", c, r.Text("urgency"), err)
 		}
 	}

@@ -26,15 +26,15 @@ func (b *Box) migrations() []migration {
 	return []migration{
 		{"store_copy", b.removeStoreCopy},                      // left by 1f844c2 and de1ca4a5
 		{"warning_states", b.Features.Sensors.MigrateWarnings}, // lacking in 35a668dc
-		{"lost_units", b.RegainUnits},                          // refused by counties up to 35a668dc
-		{"indexes", b.RenewLists},                              // of any release with other versions of ledger.Lists
-		{"doubled_operations", b.RepairDoubled},                // after a restore up to c2a23a44; the indexes find them
+		{"lost_units", b.Ledger.RegainUnits},                   // refused by counties up to 35a668dc
+		{"indexes", b.Lookup.RenewLists},                       // of any release with other versions of ledger.Lists
+		{"doubled_operations", b.Ledger.RepairDoubled},         // after a restore up to c2a23a44; the indexes find them
 	}
 }
 
 // removeStoreCopy removes the copy of the store that a killed check has left behind.
 func (b *Box) removeStoreCopy(context.Context) error {
-	return files.Removed(filepath.Join(b.Opts.Dir, "store.db.check"))
+	return files.Removed(filepath.Join(b.Ledger.Opts.Dir, "store.db.check"))
 }
 
 // migrate is the job that runs the list. A migration that fails holds up no other.

@@ -36,8 +36,8 @@ func (b *testBox) restartWith(lists []ledger.Lists) {
 
 func (b *testBox) expectIndexed(want int) {
 	b.t.Helper()
-	fixture.Must(b.t, b.CarriedIn(b.t.Context()))
-	if hits, err := b.Store.Scan(records.KeyOf("zz-test"), nil, false, 10); err != nil || len(hits) != want {
+	fixture.Must(b.t, b.Ledger.CarriedIn(b.t.Context()))
+	if hits, err := b.Ledger.Store.Scan(records.KeyOf("zz-test"), nil, false, 10); err != nil || len(hits) != want {
 		b.t.Fatalf("%d events are listed, want %d: %v", len(hits), want, err)
 	}
 }
@@ -52,7 +52,7 @@ func TestFailingMigrationIsNamedAndHoldsUpNoOther(t *testing.T) {
 	fixture.Must(t, os.MkdirAll(obstacle, 0o700))
 	b.restartWith(eventIndex(3))
 	for range failuresShown {
-		if err := b.Added.Jobs.RunNow(t.Context(), "migrations"); !errors.Is(err, fs.ErrExist) {
+		if err := b.Ledger.Added.Jobs.RunNow(t.Context(), "migrations"); !errors.Is(err, fs.ErrExist) {
 			t.Fatalf("removing a full directory gives %v", err)
 		}
 	}
@@ -102,7 +102,7 @@ func TestLongMigrationRunsBesideWorkAndSurvivesAKill(t *testing.T) {
 		return true
 	}
 	b.restartWith(lists)
-	go func() { ended <- b.Added.Jobs.RunNow(t.Context(), "migrations") }()
+	go func() { ended <- b.Ledger.Added.Jobs.RunNow(t.Context(), "migrations") }()
 	<-reached
 	b.report("grid", "路灯不亮")
 	b.expectIndexed(2)

@@ -101,7 +101,7 @@ func TestSecondDisk(t *testing.T) {
 	holds := func() {
 		t.Helper()
 		for id, title := range titles {
-			if v, err := b.View(b.people["duty"], id); err != nil || v.Title != title {
+			if v, err := b.Views.Page(b.people["duty"], id); err != nil || v.Title != title {
 				t.Fatalf("%q %v", v.Title, err)
 			}
 		}
@@ -174,7 +174,7 @@ func TestErasingReachesTheSecondDisk(t *testing.T) {
 
 	each := func(root string) int {
 		n := 0
-		if err := b.Opts.Journals.Range(ledger.JournalFilesOf(root, "", b.ID.Origin()), func(g envelope.Replayed) error {
+		if err := b.Ledger.Opts.Journals.Range(ledger.JournalFilesOf(root, "", b.Ledger.ID.Origin()), func(g envelope.Replayed) error {
 			for _, raw := range g.KeyFrames {
 				if f, err := envelope.DecodeKeyFrame(raw); err == nil && f.Record == r.ID {
 					n++
@@ -189,10 +189,10 @@ func TestErasingReachesTheSecondDisk(t *testing.T) {
 	if each(mirror) == 0 {
 		t.Fatal("no keys on the second disk")
 	}
-	if err := b.Settled(context.Background()); err != nil {
+	if err := b.Ledger.Sync(context.Background()); err != nil {
 		t.Fatal(err)
 	}
-	if _, err := b.Opts.Journals.Zero(b.JournalFiles(), envelope.Position{}, func(raw []byte) bool {
+	if _, err := b.Ledger.Opts.Journals.Zero(b.Ledger.JournalFiles(), envelope.Position{}, func(raw []byte) bool {
 		f, err := envelope.DecodeKeyFrame(raw)
 		return err == nil && f.Record == r.ID
 	}); err != nil {

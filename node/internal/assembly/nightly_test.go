@@ -50,7 +50,7 @@ func (b *testBox) turn() {
 // backupAlarms are those that stand before the system administrator.
 func (b *testBox) backupAlarms() (open []api.Alarm) {
 	b.t.Helper()
-	all, err := b.Alarms(
+	all, err := b.Views.Alarms(
 		policy.Caller{Subject: domain.Subject{Grants: []domain.Grant{{Role: domain.RoleSystemAdmin, Organisation: township}}}, Lang: "zh"},
 	)
 	if err != nil {
@@ -72,11 +72,11 @@ func TestBackupOfTheNight(t *testing.T) {
 	stick := t.TempDir()
 	in := api.NightlyInput{Dir: stick, Hour: 2, Keep: 3}
 	var wrong *errs.InputError
-	if _, err := b.System.Upkeep.SetNightly(b.Technician(), in); !errors.As(err, &wrong) || wrong.Fields[0].Path != "own_disk" {
+	if _, err := b.System.Upkeep.SetNightly(b.Matters.Technician(), in); !errors.As(err, &wrong) || wrong.Fields[0].Path != "own_disk" {
 		t.Fatalf("the box's own disk is taken without a word: %v", err)
 	}
 	in.OwnDisk = true
-	if _, err := b.System.Upkeep.SetNightly(b.Technician(),
+	if _, err := b.System.Upkeep.SetNightly(b.Matters.Technician(),
 		api.NightlyInput{Dir: filepath.Join(b.dir, "journal"), Keep: 3, OwnDisk: true}); !errors.As(
 		err,
 		&wrong,
@@ -84,7 +84,7 @@ func TestBackupOfTheNight(t *testing.T) {
 		wrong.Fields[0].Code != "data_directory" {
 		t.Errorf("archives lie among the data: %v", err)
 	}
-	if _, err := b.System.Upkeep.SetNightly(b.Technician(), in); err != nil {
+	if _, err := b.System.Upkeep.SetNightly(b.Matters.Technician(), in); err != nil {
 		t.Fatal(err)
 	}
 	for range 3 { // at nine in the morning
@@ -126,7 +126,7 @@ func TestHangingStickIsNoticed(t *testing.T) {
 	t.Parallel()
 	b := newTestBox(t)
 	b.System.Upkeep.ConnectArchivist(&sticks{})
-	if _, err := b.System.Upkeep.SetNightly(b.Technician(), api.NightlyInput{Dir: t.TempDir(), Keep: 1, OwnDisk: true}); err != nil {
+	if _, err := b.System.Upkeep.SetNightly(b.Matters.Technician(), api.NightlyInput{Dir: t.TempDir(), Keep: 1, OwnDisk: true}); err != nil {
 		t.Fatal(err)
 	}
 	watch := func() int {
@@ -140,7 +140,7 @@ func TestHangingStickIsNoticed(t *testing.T) {
 		t.Error("a box that was off is late")
 	}
 	b.System.Upkeep.Night.Watching.Lock() // the box watches too
-	b.Lifecycle.Started = b.Lifecycle.Started.Add(-30 * time.Hour)
+	b.Ledger.Lifecycle.Started = b.Ledger.Lifecycle.Started.Add(-30 * time.Hour)
 	b.System.Upkeep.Night.Watching.Unlock()
 	if n := watch(); n != 1 || !strings.Contains(b.System.Upkeep.Nightly("zh").Text, "逾期") {
 		t.Errorf("%d alarms; %s", n, b.System.Upkeep.Nightly("zh").Text)
@@ -153,7 +153,7 @@ func TestRestoredBoxAsksWhereTo(t *testing.T) {
 	t.Parallel()
 	b := newTestBox(t)
 	b.System.Upkeep.ConnectArchivist(&sticks{})
-	if _, err := b.System.Upkeep.SetNightly(b.Technician(), api.NightlyInput{Dir: t.TempDir(), Keep: 1, OwnDisk: true}); err != nil {
+	if _, err := b.System.Upkeep.SetNightly(b.Matters.Technician(), api.NightlyInput{Dir: t.TempDir(), Keep: 1, OwnDisk: true}); err != nil {
 		t.Fatal(err)
 	}
 	parts, release, err := b.System.Upkeep.Snapshot()

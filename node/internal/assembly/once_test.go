@@ -32,8 +32,8 @@ func (b *testBox) keyed(who, key string) policy.Caller {
 
 // reportAs reports the same matter under a key, as often as it is called.
 func (b *testBox) reportAs(key string) (*domain.Record, error) {
-	return b.Create(context.Background(), b.keyed("grid", key), "event", "", matter.Input{Fields: map[string]any{
-		"title": "水管爆裂", "type": "01", "village": b.Organisation() + "001"}})
+	return b.Matters.Create(context.Background(), b.keyed("grid", key), "event", "", matter.Input{Fields: map[string]any{
+		"title": "水管爆裂", "type": "01", "village": b.Ledger.Organisation() + "001"}})
 }
 
 // TestRepeatedAfterAnOlderDisk: the first answer got lost, and so did the
@@ -46,13 +46,13 @@ func TestRepeatedAfterAnOlderDisk(t *testing.T) {
 			ctx := context.Background()
 			worked := a.step("duty", a.reportHere("在办"), "accept", matter.Input{})
 			c.heal()
-			image, seq := a.image(), a.Flow.Overlay.Answered()
+			image, seq := a.image(), a.Ledger.Flow.Overlay.Answered()
 			first, err := a.reportAs("report-1")
 			if err != nil {
 				t.Fatal(err)
 			}
 			note := func() (*domain.Record, error) {
-				return a.Step(ctx, a.keyed("duty", "note-0001"), worked.ID, "note", "", matter.Input{Note: "已联系"})
+				return a.Matters.Step(ctx, a.keyed("duty", "note-0001"), worked.ID, "note", "", matter.Input{Note: "已联系"})
 			}
 			if _, err := note(); err != nil {
 				t.Fatal(err)
@@ -62,7 +62,7 @@ func TestRepeatedAfterAnOlderDisk(t *testing.T) {
 				c.live(a)
 				a.restore(image)
 				c.apply(a, len(c.Batches))
-				c.reborn(a, a.ID.Incarnation(), seq+1)
+				c.reborn(a, a.Ledger.ID.Incarnation(), seq+1)
 			case "neighbour":
 				lost := *a
 				a.restore(image)
@@ -84,7 +84,7 @@ func TestRepeatedAfterAnOlderDisk(t *testing.T) {
 			if noted, err := note(); err != nil || len(noted.Appended) != 1 {
 				t.Errorf("the note again: %+v, %v", noted, err)
 			}
-			if _, err := a.Create(ctx, a.keyed("grid", "report-1"), "event", "",
+			if _, err := a.Matters.Create(ctx, a.keyed("grid", "report-1"), "event", "",
 				matter.Input{Fields: map[string]any{"title": "另一件", "type": "01"}}); !errors.Is(
 				err,
 				errs.ErrKeyReused,
@@ -113,7 +113,7 @@ func TestRepeatedAtTheNextBox(t *testing.T) {
 	if again, err := next.reportAs("report-1"); err != nil || again.ID != first.ID {
 		t.Errorf("the report again: %+v, %v", again, err)
 	}
-	if _, err := next.Step(context.Background(), next.keyed("grid", "report-1"), first.ID, "note", "",
+	if _, err := next.Matters.Step(context.Background(), next.keyed("grid", "report-1"), first.ID, "note", "",
 		matter.Input{Note: "别的事"}); !errors.Is(
 		err,
 		errs.ErrKeyReused,
@@ -125,7 +125,7 @@ func TestRepeatedAtTheNextBox(t *testing.T) {
 // level brings rules into force at every box, until it starts again.
 func (c *county) level(level uint16) {
 	for _, b := range c.boxes {
-		b.ConnectLevel(func() uint16 { return level })
+		b.Ledger.ConnectLevel(func() uint16 { return level })
 	}
 }
 
@@ -137,7 +137,7 @@ func TestRepeatedInTheDark(t *testing.T) {
 	for level, tells := range map[uint16]string{1: "same_report", 2: "joined"} {
 		t.Run(tells, func(t *testing.T) {
 			c, _, a, _ := olderFederation(t)
-			image, seq := a.image(), a.Flow.Overlay.Answered()
+			image, seq := a.image(), a.Ledger.Flow.Overlay.Answered()
 			first, err := a.reportAs("report-1")
 			if err != nil {
 				t.Fatal(err)
@@ -152,7 +152,7 @@ func TestRepeatedInTheDark(t *testing.T) {
 				t.Fatal(second, err)
 			}
 			c.apply(a, len(c.Batches))
-			c.reborn(a, a.ID.Incarnation(), seq+1)
+			c.reborn(a, a.Ledger.ID.Incarnation(), seq+1)
 			c.idle()
 			if !a.rings(tells, second) {
 				t.Fatalf("no alarm %q rings", tells)
@@ -166,13 +166,13 @@ func TestRepeatedInTheDark(t *testing.T) {
 				t.Error("people are told twice")
 			}
 			for i, box := range c.boxes {
-				one, _ := box.Record(first.ID)
-				other, err := box.Record(second.ID)
+				one, _ := box.Ledger.Record(first.ID)
+				other, err := box.Ledger.Record(second.ID)
 				if err != nil || other.Merged() != (level == 2) ||
 					level == 2 && (other.Parent != first.ID || !slices.Contains(one.Children, second.ID)) {
 					t.Errorf("box %d: %+v, %+v, %v", i, one, other, err)
 				}
-				if found, err := box.Store.Scan(records.KeyOf("n", records.FoldNumber(second.Number)), nil, false, 10); err != nil ||
+				if found, err := box.Ledger.Store.Scan(records.KeyOf("n", records.FoldNumber(second.Number)), nil, false, 10); err != nil ||
 					!slices.ContainsFunc(found, func(h store.Hit) bool { return h.ID == second.ID }) {
 					t.Errorf("box %d: %s finds %v, %v", i, second.Number, found, err)
 				}
@@ -197,11 +197,11 @@ func stepsRepeated(t *testing.T, more int) {
 	ctx := context.Background()
 	r := a.reportHere("路面塌陷")
 	c.heal()
-	image, seq := a.image(), a.Flow.Overlay.Answered()
+	image, seq := a.image(), a.Ledger.Flow.Overlay.Answered()
 	steps := func() {
 		t.Helper()
 		for _, step := range []string{"accept", "note"} {
-			if _, err := a.Step(ctx, a.keyed("duty", "again-"+step), r.ID, step, "", matter.Input{Note: "已联系"}); err != nil {
+			if _, err := a.Matters.Step(ctx, a.keyed("duty", "again-"+step), r.ID, step, "", matter.Input{Note: "已联系"}); err != nil {
 				t.Fatal(err)
 			}
 		}
@@ -214,21 +214,21 @@ func stepsRepeated(t *testing.T, more int) {
 		a.reportHere("后来的一件")
 	}
 	steps()
-	now, err := a.Record(r.ID)
+	now, err := a.Ledger.Record(r.ID)
 	if err != nil {
 		t.Fatal(err)
 	}
 	a.step("duty", a.step("duty", now, "note", matter.Input{Note: "只说过一次"}), "resolve",
 		matter.Input{Fields: map[string]any{"result": "已修好"}})
 	c.apply(a, len(c.Batches))
-	life := a.ID.Incarnation()
-	c.Acked[a.ID.Origin()][life] = a.Flow.Overlay.Answered() // what does not follow on what the order has is not let in
+	life := a.Ledger.ID.Incarnation()
+	c.Acked[a.Ledger.ID.Origin()][life] = a.Ledger.Flow.Overlay.Answered() // what does not follow on what the order has is not let in
 	c.reborn(a, life, seq+1)
 	c.heal()
 	c.converged()
 	for i, box := range c.boxes {
 		box.check()
-		now, err := box.Record(r.ID)
+		now, err := box.Ledger.Record(r.ID)
 		if err != nil || len(now.Appended) != 2 || len(now.Steps) != 3 || now.State != "resolved" || len(now.Undecided()) > 0 {
 			t.Errorf("box %d: %s after %d steps, %d words, undecided %v, %v", i, now.State, len(now.Steps), len(now.Appended),
 				now.Undecided(), err)
@@ -239,12 +239,12 @@ func stepsRepeated(t *testing.T, more int) {
 // rings reports whether an alarm about a matter is raised.
 func (b *testBox) rings(reason string, about *domain.Record) bool {
 	b.t.Helper()
-	hits, err := b.Store.Scan(records.KeyOf("k", records.KindAlarm), nil, false, 1000)
+	hits, err := b.Ledger.Store.Scan(records.KeyOf("k", records.KindAlarm), nil, false, 1000)
 	if err != nil {
 		b.t.Fatal(err)
 	}
 	return slices.ContainsFunc(hits, func(h store.Hit) bool {
-		r, err := b.Record(h.ID)
+		r, err := b.Ledger.Record(h.ID)
 		return err == nil && r.Text("reason") == reason && r.Text("source") == about.ID.String()
 	})
 }
@@ -255,13 +255,13 @@ func (b *testBox) rings(reason string, about *domain.Record) bool {
 func TestRecallSentAgain(t *testing.T) {
 	t.Parallel()
 	c, countyBox, a, b := federation(t)
-	countyBox.ConnectLog(&countyLog{county: c})
+	countyBox.Ledger.ConnectLog(&countyLog{county: c})
 	ctx := context.Background()
 	r := a.step("duty", a.reportHere("县里收回"), "accept", matter.Input{})
 	c.live(a)
 	c.everywhere()
 	recall := func(r *domain.Record, key string) (*domain.Record, error) {
-		return countyBox.Step(
+		return countyBox.Matters.Step(
 			ctx,
 			countyBox.keyed("officer", key),
 			r.ID,
@@ -287,20 +287,20 @@ func TestRecallSentAgain(t *testing.T) {
 		},
 		Key: "town-001",
 	}
-	made, err := countyBox.Create(ctx, system, records.KindOrganisation, "", matter.Input{Fields: town})
+	made, err := countyBox.Matters.Create(ctx, system, records.KindOrganisation, "", matter.Input{Fields: town})
 	if err != nil {
 		t.Fatal(err)
 	}
-	if again, err := countyBox.Create(ctx, system, records.KindOrganisation, "", matter.Input{Fields: town}); err != nil ||
+	if again, err := countyBox.Matters.Create(ctx, system, records.KindOrganisation, "", matter.Input{Fields: town}); err != nil ||
 		again.ID != made.ID {
 		t.Errorf("a township made again: %+v, %v", again, err)
 	}
 
 	offered := c.offered(a, other)
 	b.step("duty", offered, "take_over", quoting(offered))
-	countyBox.ConnectLog(&behind{countyLog{county: c}, b})
+	countyBox.Ledger.ConnectLog(&behind{countyLog{county: c}, b})
 	for range 2 {
-		if _, err := countyBox.Step(ctx, countyBox.keyed("officer", "recall-3"), offered.ID, "recall", lookup.Version(offered),
+		if _, err := countyBox.Matters.Step(ctx, countyBox.keyed("officer", "recall-3"), offered.ID, "recall", lookup.Version(offered),
 			matter.Input{Inputs: map[string]any{"to": other}, Note: "请邻镇办"}); !fixture.RefusedAs(err, domain.ReasonInput) {
 			t.Errorf("a recall that came too late is answered %v", err)
 		}
@@ -327,12 +327,12 @@ func (l *behind) Agree(ctx context.Context, command []byte) error {
 func TestRecallWaitsForItsMatter(t *testing.T) {
 	t.Parallel()
 	c, countyBox, a, _ := federation(t)
-	countyBox.ConnectLog(&countyLog{county: c})
-	seq := a.Flow.Overlay.Answered()
+	countyBox.Ledger.ConnectLog(&countyLog{county: c})
+	seq := a.Ledger.Flow.Overlay.Answered()
 	r := a.reportHere("刚刚发生")
 	pass(t, a, countyBox, seq)
 	recall := func(ctx context.Context) (*domain.Record, error) {
-		return countyBox.Step(
+		return countyBox.Matters.Step(
 			ctx,
 			countyBox.keyed("officer", "recall-1"),
 			r.ID,
@@ -380,14 +380,14 @@ func TestDecisionWaitsForItsAuthor(t *testing.T) {
 	t.Parallel()
 	c, countyBox, a, _ := federation(t)
 	log := pausedLog{&countyLog{county: c}, make(chan struct{}), make(chan struct{})}
-	countyBox.ConnectLog(log)
+	countyBox.Ledger.ConnectLog(log)
 	r := a.reportHere("刚刚发生")
 	c.live(a)
 	c.everywhere()
 	officer := fixture.Hire(t, countyBox.Box, fixture.Account("newcomer", "新来的", domain.RoleCountyOfficer, "330681"))
 	answer := make(chan error, 1)
 	go func() {
-		_, err := countyBox.Step(context.Background(), officer, r.ID, "recall", "",
+		_, err := countyBox.Matters.Step(context.Background(), officer, r.ID, "recall", "",
 			matter.Input{Inputs: map[string]any{"to": "330681"}, Note: "县里直接办"})
 		answer <- err
 	}()
@@ -407,7 +407,7 @@ func TestDecisionWaitsForItsAuthor(t *testing.T) {
 // handOver has a township take a matter from another.
 func (c *county) handOver(from, to *testBox, r *domain.Record) {
 	c.t.Helper()
-	r = from.step("duty", from.step("duty", r, "accept", matter.Input{}), "offer", offerTo(to.Organisation()))
+	r = from.step("duty", from.step("duty", r, "accept", matter.Input{}), "offer", offerTo(to.Ledger.Organisation()))
 	c.live(from)
 	c.everywhere()
 	to.step("duty", r, "take_over", quoting(r))
@@ -420,7 +420,7 @@ func (c *county) handOver(from, to *testBox, r *domain.Record) {
 func (c *county) keeps(r *domain.Record, number bool) {
 	c.t.Helper()
 	for i, box := range c.boxes {
-		now, err := box.Record(r.ID)
+		now, err := box.Ledger.Record(r.ID)
 		if err != nil || (now.Number == r.Number) != number || slices.Contains(now.Aliases, r.Number) == number {
 			c.t.Errorf("box %d: %q was %q, aliases %v, %v", i, now.Number, r.Number, now.Aliases, err)
 		}
@@ -433,7 +433,7 @@ func (c *county) keeps(r *domain.Record, number bool) {
 // twice gives two matters of one number: the disk that gave the first is lost.
 func (c *county) twice(a *testBox, meanwhile func(first *domain.Record)) (first, second *domain.Record) {
 	c.t.Helper()
-	image, seq := a.image(), a.Flow.Overlay.Answered()
+	image, seq := a.image(), a.Ledger.Flow.Overlay.Answered()
 	first = a.reportHere("先编号的")
 	meanwhile(first)
 	c.heal()
@@ -442,7 +442,7 @@ func (c *county) twice(a *testBox, meanwhile func(first *domain.Record)) (first,
 		c.t.Fatalf("%q and %q", first.Number, second.Number)
 	}
 	a.clock.quality.Store(uint32(envelope.TimeSuspect)) // it gives no number for now
-	c.reborn(a, a.ID.Incarnation(), seq+1)
+	c.reborn(a, a.Ledger.ID.Incarnation(), seq+1)
 	return first, second
 }
 
@@ -466,7 +466,7 @@ func TestNumberOfAMatterThatWentOn(t *testing.T) {
 				a.clock.quality.Store(uint32(envelope.TimeSynced))
 			}
 			c.idle()
-			if r, err := a.Record(second.ID); err != nil || r.Number == first.Number {
+			if r, err := a.Ledger.Record(second.ID); err != nil || r.Number == first.Number {
 				t.Fatalf("the later matter keeps the number: %v", err)
 			}
 			c.converged()
@@ -496,7 +496,7 @@ func TestNumberOfAMergedMatter(t *testing.T) {
 			a.clock.quality.Store(uint32(envelope.TimeSynced))
 			c.heal()
 			c.converged()
-			if err := a.RenumberTwice(context.Background()); err != nil {
+			if err := a.Matters.RenumberTwice(context.Background()); err != nil {
 				t.Error(err)
 			}
 			c.heal()
@@ -538,7 +538,7 @@ func (l *forgetful) Agree(ctx context.Context, command []byte) error {
 func TestWhatTheCountyAgreesOnIsDoneOnce(t *testing.T) {
 	t.Parallel()
 	c, top, _, _ := federation(t)
-	top.ConnectLog(&forgetful{countyLog{county: c}, map[string]int{}})
+	top.Ledger.ConnectLog(&forgetful{countyLog{county: c}, map[string]int{}})
 	ctx := context.Background()
 	whole := func(role, key string) policy.Caller {
 		return policy.Caller{
@@ -555,7 +555,10 @@ func TestWhatTheCountyAgreesOnIsDoneOnce(t *testing.T) {
 	year := []byte(`{"year": 2031, "papers": ["国办发明电〔2030〕1号"], "days": [{"name": "元旦", "date": "2031-01-01", "isOffDay": true}]}`)
 	var made envelope.RecordID
 	for what, do := range map[string]func() error{
-		"kind": func() error { _, err := top.AdoptDefinition(ctx, whole("system_admin", "kind-0001"), kind); return err },
+		"kind": func() error {
+			_, err := top.Matters.AdoptDefinition(ctx, whole("system_admin", "kind-0001"), kind)
+			return err
+		},
 		"calendar": func() error {
 			return top.Features.Calendar.ImportCalendar(ctx, whole("system_admin", "year-0001"), year)
 		},

@@ -24,7 +24,7 @@ func TestEscalationOpensAnEvent(t *testing.T) {
 	caller.Key = "escalate-1"
 	in := matter.Input{Note: "双方扬言动手", Fields: map[string]any{"warning": "1"}}
 	for range 2 {
-		after, err := b.Step(ctx, caller, r.ID, "escalate", "", in)
+		after, err := b.Matters.Step(ctx, caller, r.ID, "escalate", "", in)
 		if err != nil {
 			t.Fatalf("%v %+v", err, err)
 		}
@@ -33,7 +33,7 @@ func TestEscalationOpensAnEvent(t *testing.T) {
 	if r.Open["escalated"] != true || len(r.Links) != 1 || r.Links[0].Relation != "causes" {
 		t.Fatalf("escalated %v, links %v", r.Open["escalated"], r.Links)
 	}
-	event, err := b.Record(r.Links[0].Record)
+	event, err := b.Ledger.Record(r.Links[0].Record)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -46,7 +46,7 @@ func TestEscalationOpensAnEvent(t *testing.T) {
 	if len(event.Links) != 1 || event.Links[0].Record != r.ID || event.Links[0].Relation != "follows" {
 		t.Errorf("links of the event %v", event.Links)
 	}
-	view, err := b.View(b.people["duty"], event.ID)
+	view, err := b.Views.Page(b.people["duty"], event.ID)
 	if err != nil || view.Fields["content"].V != "双方扬言动手" {
 		t.Errorf("content %v, %v", view.Fields["content"], err)
 	}
@@ -59,14 +59,14 @@ func TestOpeningsSuitTheirKinds(t *testing.T) {
 	t.Parallel()
 	b := newTestBox(t)
 	n := 0
-	for _, def := range b.Policy.Load().Kinds() {
+	for _, def := range b.Ledger.Policy.Load().Kinds() {
 		for i := range def.Steps {
 			step := &def.Steps[i]
 			if step.Opens == nil {
 				continue
 			}
 			n++
-			other, _, ok := b.Policy.Load().Kind(step.Opens.Kind)
+			other, _, ok := b.Ledger.Policy.Load().Kind(step.Opens.Kind)
 			if !ok {
 				t.Errorf("%s.%s opens the unknown kind %s", def.ID, step.ID, step.Opens.Kind)
 				continue
@@ -80,7 +80,7 @@ func TestOpeningsSuitTheirKinds(t *testing.T) {
 					continue
 				}
 				for was, code := range translated {
-					if !b.Kinds.Embedded.HasCode(def, from.Table, was) || !b.Kinds.Embedded.HasCode(other, to.Table, code) {
+					if !b.Ledger.Kinds.Embedded.HasCode(def, from.Table, was) || !b.Ledger.Kinds.Embedded.HasCode(other, to.Table, code) {
 						t.Errorf("%s.%s translates %s %s to %s, and one of them is no code", def.ID, step.ID, source, was, code)
 					}
 				}
@@ -96,7 +96,7 @@ func TestDifferentKindsAreNotMerged(t *testing.T) {
 	t.Parallel()
 	b := newTestBox(t)
 	event := b.step("duty", b.report("duty", "同一件事"), "accept", matter.Input{})
-	hazard, err := b.Create(
+	hazard, err := b.Matters.Create(
 		context.Background(),
 		b.people["duty"],
 		"hazard",
@@ -107,7 +107,7 @@ func TestDifferentKindsAreNotMerged(t *testing.T) {
 		t.Fatal(err)
 	}
 	var wrong *errs.InputError
-	_, err = b.Step(
+	_, err = b.Matters.Step(
 		context.Background(),
 		b.people["duty"],
 		event.ID,
@@ -128,8 +128,8 @@ func TestNewCalendarMovesDueTimes(t *testing.T) {
 	r := b.step("duty", b.report("duty", "路灯"), "accept", matter.Input{})
 	due := func() int64 {
 		t.Helper()
-		def, _ := b.Policy.Load().Definition(r.Definition)
-		list, err := b.Deadlines(b.Policy.Load(), def, r)
+		def, _ := b.Ledger.Policy.Load().Definition(r.Definition)
+		list, err := b.Ledger.Deadlines(b.Ledger.Policy.Load(), def, r)
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -143,10 +143,10 @@ func TestNewCalendarMovesDueTimes(t *testing.T) {
 	}
 	listed := func() int64 {
 		t.Helper()
-		if err := b.Settled(ctx); err != nil {
+		if err := b.Ledger.Sync(ctx); err != nil {
 			t.Fatal(err)
 		}
-		hits, err := b.Store.Scan(records.KeyOf("o", township, "event"), nil, false, 10)
+		hits, err := b.Ledger.Store.Scan(records.KeyOf("o", township, "event"), nil, false, 10)
 		if err != nil || len(hits) != 1 {
 			t.Fatal(hits, err)
 		}
@@ -158,16 +158,17 @@ func TestNewCalendarMovesDueTimes(t *testing.T) {
 	}
 	for _, days := range []string{`{"date":"2026-03-04","name":"演练","isOffDay":true}`,
 		`{"date":"2026-03-07","name":"调休","isOffDay":false}`} {
-		if err := b.Features.Calendar.ImportCalendar(ctx, b.Technician(), []byte(`{"year":2026,"papers":[],"days":[`+days+`]}`)); err != nil {
+		if err := b.Features.Calendar.ImportCalendar(ctx, b.Matters.Technician(),
+			[]byte(`{"year":2026,"papers":[],"days":[`+days+`]}`)); err != nil {
 			t.Fatal(err)
 		}
 		now := due()
 		if now == before {
 			t.Fatal("the calendar moved nothing")
 		}
-		b.Flow.Deriving.Lock() // The import holds it until it has derived the due times again.
+		b.Ledger.Flow.Deriving.Lock() // The import holds it until it has derived the due times again.
 		got := listed()
-		b.Flow.Deriving.Unlock()
+		b.Ledger.Flow.Deriving.Unlock()
 		if got != now {
 			t.Fatalf("listed %d, due %d", got, now)
 		}
@@ -181,7 +182,7 @@ func TestManualCardAfterRedIsRefused(t *testing.T) {
 	b := newTestBox(t)
 	r := b.step("duty", b.report("duty", "超期"), "accept", matter.Input{})
 	card := func(colour string) error {
-		_, err := b.Step(
+		_, err := b.Matters.Step(
 			context.Background(),
 			b.people["duty"],
 			r.ID,
@@ -225,7 +226,7 @@ func TestBadExtensionIsRefusedInWords(t *testing.T) {
 	b := newTestBox(t)
 	r := b.step("duty", b.report("duty", "延期"), "accept", matter.Input{})
 	var wrong *errs.InputError
-	_, err := b.Step(
+	_, err := b.Matters.Step(
 		context.Background(),
 		b.people["duty"],
 		r.ID,
@@ -244,16 +245,16 @@ func TestReturnedTwiceIsDifficult(t *testing.T) {
 	b := newTestBox(t)
 	r := b.step("duty", b.report("duty", "没人管的事"), "accept", matter.Input{})
 	for i := range 2 {
-		if alarms, err := b.Alarms(b.people["duty"]); err != nil || len(alarms.Items) != 0 {
+		if alarms, err := b.Views.Alarms(b.people["duty"]); err != nil || len(alarms.Items) != 0 {
 			t.Fatal(i, alarms, err)
 		}
 		r = b.step("duty", r, "dispatch", matter.Input{Inputs: map[string]any{"to": township + "-S01"}})
 		r = b.step("station", r, "return", matter.Input{Inputs: map[string]any{"reason": "not_ours"}, Note: "不归我管"})
 	}
-	if err := b.Settled(context.Background()); err != nil {
+	if err := b.Ledger.Sync(context.Background()); err != nil {
 		t.Fatal(err)
 	}
-	alarms, err := b.Alarms(b.people["duty"])
+	alarms, err := b.Views.Alarms(b.people["duty"])
 	if err != nil || len(alarms.Items) != 1 || alarms.Items[0].Reason != "difficult" {
 		t.Fatal(alarms, err)
 	}

@@ -45,7 +45,7 @@ func (b *testBox) fromOutside(text string, confidential bool, more map[string]an
 	if _, err := rand.Read(report.ID[:]); err != nil {
 		b.t.Fatal(err)
 	}
-	r, err := intake.Of(b.Matters).TakeIn(b.t.Context(), b.BoxCallerFor(b.Organisation()), report)
+	r, err := intake.Of(b.Matters).TakeIn(b.t.Context(), b.Ledger.SystemCaller(b.Ledger.Organisation()), report)
 	if err != nil {
 		b.t.Fatalf("%s: %v", text, err)
 	}
@@ -54,7 +54,7 @@ func (b *testBox) fromOutside(text string, confidential bool, more map[string]an
 
 func (b *testBox) pageOf(who string, id envelope.RecordID) api.Record {
 	b.t.Helper()
-	page, err := b.View(b.people[who], id)
+	page, err := b.Views.Page(b.people[who], id)
 	if err != nil {
 		b.t.Fatalf("%s opens the matter: %v", who, err)
 	}
@@ -83,8 +83,8 @@ func (b *testBox) press(who string, id envelope.RecordID, noteID string) {
 
 func (b *testBox) alarmsOf(who string) []api.Alarm {
 	b.t.Helper()
-	err := b.Settled(b.t.Context())
-	list, failed := b.Alarms(b.people[who])
+	err := b.Ledger.Sync(b.t.Context())
+	list, failed := b.Views.Alarms(b.people[who])
 	if err = errors.Join(err, failed); err != nil {
 		b.t.Fatal(err)
 	}
@@ -101,7 +101,7 @@ func (b *testBox) knowsReporter(who string, r *domain.Record) bool {
 	b.t.Helper()
 	shown := jsonOf(b.t, b.pageOf(who, r.ID))
 	for _, path := range []string{"reporter_name", "reporter_phone", "content"} {
-		if revealed, err := b.Reveal(b.people[who], r.ID, path, "contact", ""); err == nil {
+		if revealed, err := b.Views.Reveal(b.people[who], r.ID, path, "contact", ""); err == nil {
 			shown += jsonOf(b.t, revealed)
 		}
 	}
@@ -169,7 +169,8 @@ func TestVillageLearnsNoReporterUnasked(t *testing.T) {
 		}
 	}
 	r := b.dispatchToVillage("night", b.fromOutside("路灯坏了", false, nil))
-	if _, err := b.Step(t.Context(), b.people["cadre"], r.ID, "release_reporter", "", matter.Input{}); !errors.Is(err, errs.ErrForbidden) {
+	if _, err := b.Matters.Step(t.Context(), b.people["cadre"], r.ID, "release_reporter", "", matter.Input{}); !errors.Is(err,
+		errs.ErrForbidden) {
 		t.Errorf("the village releases the reporter to itself: %v", err)
 	}
 	if b.press("night", r.ID, "reporter"); !b.knowsReporter("cadre", r) {
@@ -211,8 +212,8 @@ func TestHeldMatterAvoidsWhomItNames(t *testing.T) {
 	}
 	c, countyBox, a, _ := federation(t)
 	var names string
-	for _, id := range a.Policy.Load().People(township) {
-		name, _ := a.PersonalName(id)
+	for _, id := range a.Ledger.Policy.Load().People(township) {
+		name, _ := a.Lookup.PersonalName(id)
 		names += name + "、"
 	}
 	r := a.fromOutside(names+"都有份", true, map[string]any{"village": ""})
@@ -242,7 +243,7 @@ func TestHeldAdditionWaitsAtDesk(t *testing.T) {
 	road := b.dispatchToVillage("night", b.fromOutside("路面破损", false, nil))
 	add := func(text string, tick bool) *domain.Record {
 		addition := intake.Addition{Key: text, Step: intake.StepToldMore, Texts: []string{text}, Confidential: tick}
-		r, err := intake.Of(b.Matters).Add(t.Context(), b.BoxCallerFor(township), b.must(road.ID), addition)
+		r, err := intake.Of(b.Matters).Add(t.Context(), b.Ledger.SystemCaller(township), b.must(road.ID), addition)
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -273,7 +274,7 @@ func TestHigherLevelRingsAfterHandover(t *testing.T) {
 	b.step("duty", b.must(r.ID), "take_over", quoting(r))
 	c.heal()
 	red := intake.Escalation{Urgency: records.UrgencyEmergency, Warning: "1", Note: "水位 14 米，达到红色预警值"}
-	if err := intake.Of(a.Matters).Escalate(t.Context(), a.BoxCallerFor(township), a.must(r.ID), red); err != nil {
+	if err := intake.Of(a.Matters).Escalate(t.Context(), a.Ledger.SystemCaller(township), a.must(r.ID), red); err != nil {
 		t.Fatal(err)
 	}
 	rings := func(box *testBox) bool {
@@ -283,7 +284,7 @@ func TestHigherLevelRingsAfterHandover(t *testing.T) {
 		t.Error("the township of the gauge hears nothing while its line is cut")
 	}
 	c.heal()
-	if err := b.Attend(t.Context()); err != nil {
+	if err := b.Matters.Attend(t.Context()); err != nil {
 		t.Fatal(err)
 	}
 	if page := b.pageOf("duty", r.ID); page.Fields["warning"].V != "1" || page.Urgency != "emergency" || !rings(b) {
@@ -313,7 +314,7 @@ func TestUndoneDispatchIsNotShownAsSent(t *testing.T) {
 	if b.pageOf("night", r.ID).Dispatch == nil {
 		t.Fatal("a dispatch is not shown")
 	}
-	if err := b.Undo(t.Context(), b.people["night"], r.ID, b.pageOf("night", r.ID).Version); err != nil {
+	if err := b.Matters.Undo(t.Context(), b.people["night"], r.ID, b.pageOf("night", r.ID).Version); err != nil {
 		t.Fatal(err)
 	}
 	if page := b.pageOf("night", r.ID); page.Dispatch != nil {

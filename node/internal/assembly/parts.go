@@ -87,9 +87,15 @@ type Features struct {
 	Wall       *wall.Wall
 }
 
-// newCore builds the layers of the core, each on the one below.
-func newCore(o ledger.Options) *view.Views {
-	return view.New(matter.New(files.New(custody.New(lookup.New(ledger.New(o))))))
+// newCore builds the parts of the core. Each gets the parts that it calls, and reaches the later ones only through hooks.
+func newCore(o ledger.Options) *Box {
+	b := &Box{Ledger: ledger.New(o)}
+	b.Lookup = lookup.New(b.Ledger)
+	b.Custody = custody.New(b.Ledger, b.Lookup)
+	b.Files = files.New(b.Ledger, b.Lookup)
+	b.Matters = matter.New(b.Ledger, b.Lookup, b.Custody, b.Files)
+	b.Views = view.New(b.Ledger, b.Lookup, b.Custody, b.Files, b.Matters)
+	return b
 }
 
 // addParts adds every system service, shared model and feature to the core. Their hooks run in this order.

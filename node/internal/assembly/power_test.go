@@ -182,21 +182,21 @@ func TestFaultFullDisk(t *testing.T) {
 	b := newTestBoxIn(t, filepath.Join(disk.Dir, "box"))
 	first := b.report("duty", "满盘之前")
 	b.check()
-	if err := b.Storage.Space.Tend(); err != nil {
+	if err := b.Ledger.Storage.Space.Tend(); err != nil {
 		t.Fatal(err)
 	}
 	ballast := filepath.Join(b.dir, "ballast")
 	if info, err := os.Stat(ballast); err != nil || info.Size() != smallMarks.Ballast {
 		t.Fatalf("no ballast: %v", err)
 	}
-	free, err := b.Storage.Space.Free()
+	free, err := b.Ledger.Storage.Space.Free()
 	if err != nil {
 		t.Fatal(err)
 	}
 	used := (int64(1)<<40 - free)
 	refused := func(when string) {
 		t.Helper()
-		_, err := b.Create(
+		_, err := b.Matters.Create(
 			context.Background(),
 			b.people["duty"],
 			"event",
@@ -206,14 +206,14 @@ func TestFaultFullDisk(t *testing.T) {
 		if !errors.Is(err, errs.ErrFull) {
 			t.Fatalf("%s: %v", when, err)
 		}
-		if view, err := b.View(b.people["duty"], first.ID); err != nil || view.Title != "满盘之前" {
+		if view, err := b.Views.Page(b.people["duty"], first.ID); err != nil || view.Title != "满盘之前" {
 			t.Fatalf("%s: reading: %q %v", when, view.Title, err)
 		}
-		page, err := b.Records(context.Background(), b.people["duty"], view.Query{Limit: 50})
+		page, err := b.Views.Query(context.Background(), b.people["duty"], view.Query{Limit: 50})
 		if err != nil || len(page.Items) == 0 {
 			t.Fatalf("%s: listing: %v", when, err)
 		}
-		if err := b.NoteFor(b.people["duty"].User, audit.Entry{Action: "reveal", Result: "ok"}); err != nil {
+		if err := b.Ledger.AuditUser(b.people["duty"].User, audit.Entry{Action: "reveal", Result: "ok"}); err != nil {
 			t.Fatalf("%s: a reading could not be noted: %v", when, err)
 		}
 	}
@@ -222,7 +222,7 @@ func TestFaultFullDisk(t *testing.T) {
 	disk.Capacity(used + smallMarks.Refuse + 1<<20)
 	refused("between the watermarks")
 	disk.Capacity(used + smallMarks.Spend/2) // others fill it further
-	if err := b.Storage.Space.Tend(); err != nil {
+	if err := b.Ledger.Storage.Space.Tend(); err != nil {
 		t.Fatal(err)
 	}
 	if _, err := os.Stat(ballast); err == nil {
@@ -237,7 +237,7 @@ func TestFaultFullDisk(t *testing.T) {
 	if again.Number == "" {
 		t.Fatal("no number")
 	}
-	if err := b.Storage.Space.Tend(); err != nil {
+	if err := b.Ledger.Storage.Space.Tend(); err != nil {
 		t.Fatal(err)
 	}
 	if _, err := os.Stat(ballast); err != nil {
@@ -262,15 +262,15 @@ func TestFaultStoreWaitsForRoom(t *testing.T) {
 		b.report("duty", "先有几件")
 	}
 	b.check()
-	free, err := b.Storage.Space.Free()
+	free, err := b.Ledger.Storage.Space.Free()
 	if err != nil {
 		t.Fatal(err)
 	}
-	b.Storage.Space.Marks = diskspace.Marks{} // as if others took all room between look and write
+	b.Ledger.Storage.Space.Marks = diskspace.Marks{} // as if others took all room between look and write
 	disk.Capacity(int64(1)<<40 - free)
 	var kept []envelope.RecordID
 	for range 200 {
-		r, err := b.Create(
+		r, err := b.Matters.Create(
 			context.Background(),
 			b.people["duty"],
 			"event",
@@ -288,7 +288,7 @@ func TestFaultStoreWaitsForRoom(t *testing.T) {
 		}
 	}
 	ctx, cancel := context.WithTimeout(context.Background(), 200*time.Millisecond)
-	behind := b.Settled(ctx) != nil
+	behind := b.Ledger.Sync(ctx) != nil
 	cancel()
 	if len(kept) > 0 && !behind {
 		t.Log("the store found room for everything in its own free pages")
@@ -296,7 +296,7 @@ func TestFaultStoreWaitsForRoom(t *testing.T) {
 	disk.Capacity(1 << 40)
 	b.check()
 	for _, id := range kept {
-		if r, err := b.Record(id); err != nil || r.Number == "" {
+		if r, err := b.Ledger.Record(id); err != nil || r.Number == "" {
 			t.Fatalf("%s is gone: %v", id, err)
 		}
 	}
@@ -309,8 +309,8 @@ func TestFaultStoreWaitsForRoom(t *testing.T) {
 //test:system
 func TestFaultSyncEndsTheBox(t *testing.T) {
 	t.Parallel()
-	syncEndsTheBox(t, ".log", func(b *Box) error { return b.Note(audit.Entry{Action: "sign_in", Result: "failed"}) })
-	syncEndsTheBox(t, "local.db", func(b *Box) error { return b.Local.Put("drafts", []byte("key"), nil, time.Time{}) })
+	syncEndsTheBox(t, ".log", func(b *Box) error { return b.Ledger.AuditSystem(audit.Entry{Action: "sign_in", Result: "failed"}) })
+	syncEndsTheBox(t, "local.db", func(b *Box) error { return b.Ledger.Local.Put("drafts", []byte("key"), nil, time.Time{}) })
 }
 
 func syncEndsTheBox(t *testing.T, file string, write func(*Box) error) {
@@ -335,7 +335,7 @@ func syncEndsTheBox(t *testing.T, file string, write func(*Box) error) {
 	case <-time.After(time.Minute):
 		t.Errorf("the box goes on without its %s", file)
 	}
-	if err := box.Close(); err != nil {
+	if err := box.Ledger.Close(); err != nil {
 		t.Log(err) // The disk has failed.
 	}
 	b.open()

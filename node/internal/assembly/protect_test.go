@@ -18,7 +18,7 @@ func TestProtectionTravels(t *testing.T) {
 	t.Parallel()
 	b := newTestBox(t)
 	with := func(restricted string) *domain.Record {
-		r, err := b.Create(
+		r, err := b.Matters.Create(
 			t.Context(),
 			b.people["duty"],
 			"event",
@@ -31,7 +31,7 @@ func TestProtectionTravels(t *testing.T) {
 		return r
 	}
 	now := func(r *domain.Record) string {
-		r, err := b.Record(r.ID)
+		r, err := b.Ledger.Record(r.ID)
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -75,7 +75,7 @@ func TestOpenedMatterIsRestricted(t *testing.T) {
 		{"violence_check", "confirmed", "domestic_violence"}, {"restricted", "minor", "minor"}, {"restricted", "informer", "informer"},
 		{"violence_check", "none", ""},
 	} {
-		r, err := b.Create(
+		r, err := b.Matters.Create(
 			t.Context(),
 			b.people["mediator"],
 			"mediation",
@@ -88,10 +88,10 @@ func TestOpenedMatterIsRestricted(t *testing.T) {
 			t.Fatal(err)
 		}
 		b.step("mediator", r, "escalate", matter.Input{Note: "扬言今晚动手"})
-		if r, err = b.Record(r.ID); err != nil || len(r.Links) != 1 {
+		if r, err = b.Ledger.Record(r.ID); err != nil || len(r.Links) != 1 {
 			t.Fatalf("%s: no event was opened: %v", c.code, err)
 		}
-		view, err := b.View(b.people["duty"], r.Links[0].Record)
+		view, err := b.Views.Page(b.people["duty"], r.Links[0].Record)
 		if err != nil || view.Fields["restricted"].V != any(c.want) && c.want+fmt.Sprint(view.Fields["restricted"].V) != "<nil>" {
 			t.Errorf("%s: the event for the police is restricted by %v, %v", c.code, view.Fields["restricted"].V, err)
 		}
@@ -102,7 +102,7 @@ func TestOpenedMatterIsRestricted(t *testing.T) {
 func TestRestrictedOnPaper(t *testing.T) {
 	t.Parallel()
 	b := newTestBox(t)
-	secret, err := b.Create(
+	secret, err := b.Matters.Create(
 		t.Context(),
 		b.people["duty"],
 		"event",
@@ -180,7 +180,7 @@ func TestProtectedPetition(t *testing.T) {
 	t.Parallel()
 	b := newTestBox(t)
 	b.withPetitionOfficer()
-	r, err := b.Create(
+	r, err := b.Matters.Create(
 		t.Context(),
 		b.people["petition"],
 		"petition",
@@ -193,7 +193,7 @@ func TestProtectedPetition(t *testing.T) {
 	}
 	for who, sees := range map[string]bool{"petition": true, "leader": true, "duty": false, "cadre": false, "grid": false,
 		"station": false} {
-		if _, err := b.View(b.people[who], r.ID); !errors.Is(err, fixture.Unless(sees, errs.ErrNotFound)) {
+		if _, err := b.Views.Page(b.people[who], r.ID); !errors.Is(err, fixture.Unless(sees, errs.ErrNotFound)) {
 			t.Errorf("%s: %v", who, err)
 		}
 	}

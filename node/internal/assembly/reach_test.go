@@ -100,7 +100,7 @@ func (b *reaching) matter(def *domain.Definition, ref envelope.DefinitionRef, st
 		field, code := restriction(*def.Restricted)
 		r.Open[field] = code
 	}
-	s, err := b.SealerFor(r.ID, def.ID, nil, township)
+	s, err := b.Custody.SealerFor(r.ID, def.ID, nil, township)
 	if err != nil {
 		b.t.Fatal(err)
 	}
@@ -119,7 +119,7 @@ func (b *reaching) matter(def *domain.Definition, ref envelope.DefinitionRef, st
 	if err = errors.Join(err, failed, unfit); err != nil {
 		b.t.Fatal(err)
 	}
-	if err := b.Do(context.Background(), func(t *matter.Turn) error {
+	if err := b.Matters.Transact(context.Background(), func(t *matter.Turn) error {
 		_, err := t.Stage(&envelope.Operation{Record: r.ID, Class: envelope.ClassA, Step: domain.StepRestate, Definition: ref,
 			Actor: envelope.Actor{Organisation: township, Role: domain.RoleBox}, Open: open}, s.Frames)
 		return err
@@ -170,22 +170,22 @@ func offices(def *domain.Definition) []string {
 func TestWhoeverIsNamedCanOpenIt(t *testing.T) {
 	t.Parallel()
 	b := newReaching(t)
-	if _, err := b.AdoptDefinition(context.Background(), b.admin(domain.RoleSystemAdmin), []byte(fixture.ManualKind(t))); err != nil {
+	if _, err := b.Matters.AdoptDefinition(context.Background(), b.admin(domain.RoleSystemAdmin), []byte(fixture.ManualKind(t))); err != nil {
 		t.Fatal(err)
 	}
 	var all []*placed
-	for _, def := range b.Policy.Load().Kinds() {
+	for _, def := range b.Ledger.Policy.Load().Kinds() {
 		if !search.Searchable(def) || def.Family == domain.FamilyRegister { // all who work for the township read registers
 			continue
 		}
 		for _, state := range def.States {
 			for _, office := range offices(def) {
-				all = append(all, b.matter(def, b.Policy.Load().Current[def.ID], state.ID, office, false))
+				all = append(all, b.matter(def, b.Ledger.Policy.Load().Current[def.ID], state.ID, office, false))
 				if def.Restricted == nil {
 					continue
 				}
 				if field, _ := restriction(*def.Restricted); field != "" {
-					all = append(all, b.matter(def, b.Policy.Load().Current[def.ID], state.ID, office, true))
+					all = append(all, b.matter(def, b.Ledger.Policy.Load().Current[def.ID], state.ID, office, true))
 				}
 			}
 		}
@@ -207,7 +207,7 @@ func (b *reaching) finds(c policy.Caller) map[envelope.RecordID]bool {
 	b.t.Helper()
 	out := map[envelope.RecordID]bool{}
 	for _, q := range []view.Query{{}, {Kinds: []string{records.KindDutyLog}}, {Queue: "mine"}, {Queue: "copied"}, {Queue: "reported"}} {
-		found, err := b.Every(context.Background(), c, q, func(lookup.Found) bool { return true })
+		found, err := b.Views.QueryAll(context.Background(), c, q, func(lookup.Found) bool { return true })
 		if err != nil {
 			b.t.Fatal(err)
 		}
@@ -221,8 +221,8 @@ func (b *reaching) finds(c policy.Caller) map[envelope.RecordID]bool {
 // look holds what one person has of a matter to what they must have.
 func (b *reaching) look(m *placed, name string, listed bool) {
 	b.t.Helper()
-	c, p := b.people[name], b.Policy.Load()
-	view, err := b.View(c, m.ID)
+	c, p := b.people[name], b.Ledger.Policy.Load()
+	view, err := b.Views.Page(c, m.ID)
 	if err != nil && !errors.Is(err, errs.ErrNotFound) {
 		b.t.Fatal(err)
 	}
@@ -241,7 +241,7 @@ func (b *reaching) look(m *placed, name string, listed bool) {
 	}
 	sees := err == nil
 	scope := domain.ScopeOf(p, c.Subject, domain.SightSummary).Holds(domain.ScopeTerms(m.def, m.Record))
-	if hears := b.MayHear(c, ledger.Event{Record: m.ID, Kind: m.def.ID}); sees != hears || sees != scope || !sees && listed {
+	if hears := b.Views.MayHear(c, ledger.Event{Record: m.ID, Kind: m.def.ID}); sees != hears || sees != scope || !sees && listed {
 		wrong("opens it: %v, hears of it: %v, finds it: %v, has it in a list: %v", sees, hears, scope, listed)
 	}
 	next := m.named[name] != ""
@@ -269,7 +269,7 @@ func (b *reaching) look(m *placed, name string, listed bool) {
 	}
 	switch {
 	case next:
-		_, failed := b.Attached(c, m.ID, m.file)
+		_, failed := b.Files.Attached(c, m.ID, m.file)
 		if reads := slices.Contains([]string{"text", "team"}, view.Sight) &&
 			strings.Contains(view.Title+fmt.Sprint(view.Fields), "内情"); !reads ||
 			!listed ||
@@ -309,7 +309,7 @@ func TestSentToPeopleWhoCanWorkOnIt(t *testing.T) {
 	t.Parallel()
 	b := newReaching(t)
 	ctx := context.Background()
-	for _, def := range b.Policy.Load().Kinds() {
+	for _, def := range b.Ledger.Policy.Load().Kinds() {
 		for i := range def.Steps {
 			sends := &def.Steps[i]
 			if !search.Searchable(def) || sends.Holder != domain.HolderTo || sends.Effect == domain.Create ||
@@ -317,15 +317,17 @@ func TestSentToPeopleWhoCanWorkOnIt(t *testing.T) {
 				continue
 			}
 			for _, office := range offices(def)[1:] {
-				m := b.matter(def, b.Policy.Load().Current[def.ID], sends.From[0], township, false)
+				m := b.matter(def, b.Ledger.Policy.Load().Current[def.ID], sends.From[0], township, false)
 				who := slices.IndexFunc(
 					[]string{"sender", "petitions", "village"},
-					func(name string) bool { return policy.MayTake(b.Policy.Load(), b.people[name], def, sends, m.Record) },
+					func(name string) bool {
+						return policy.MayTake(b.Ledger.Policy.Load(), b.people[name], def, sends, m.Record)
+					},
 				)
 				if who < 0 {
 					continue // a village sends what lies with it
 				}
-				after, err := b.Step(
+				after, err := b.Matters.Step(
 					ctx,
 					b.people[[]string{"sender", "petitions", "village"}[who]],
 					m.ID,
@@ -355,7 +357,7 @@ func (b *reaching) goesOn(def *domain.Definition, r *domain.Record) bool {
 		for i := range def.Steps {
 			s := &def.Steps[i]
 			if c.Grants[0].Organisation == r.Holder && s.Effect == domain.Move && domain.StepFits(def, s, r) &&
-				policy.MayTake(b.Policy.Load(), c, def, s, r) {
+				policy.MayTake(b.Ledger.Policy.Load(), c, def, s, r) {
 				return true
 			}
 		}
@@ -379,7 +381,7 @@ func (b *testBox) begun(def *domain.Definition) (who string, r *domain.Record) {
 		fields["title"] = "内情"
 	}
 	for range 12 {
-		r, err := b.Create(context.Background(), b.people[who], def.ID, first.ID, matter.Input{Fields: fields})
+		r, err := b.Matters.Create(context.Background(), b.people[who], def.ID, first.ID, matter.Input{Fields: fields})
 		var refusal *errs.Refusal
 		if err == nil {
 			return who, r
@@ -412,14 +414,14 @@ func (b *testBox) anything(def *domain.Definition, path string) any {
 	case domain.TypeText, domain.TypeRef, domain.TypeLabel:
 		return "内情"
 	case domain.TypeCode:
-		table, _ := b.Kinds.Embedded.TableOf(def, f.Table)
+		table, _ := b.Ledger.Kinds.Embedded.TableOf(def, f.Table)
 		return table.Rows()[0].Code.Code
 	case domain.TypeDate:
 		return "2026-03-02"
 	case domain.TypeBool:
 		return true
 	case domain.TypeOrg:
-		return b.Organisation()
+		return b.Ledger.Organisation()
 	}
 	return int64(1)
 }
@@ -435,8 +437,8 @@ func TestNeighboursOpenWhatIsSentToThem(t *testing.T) {
 				c.raise()
 			}
 			for _, box := range []*testBox{a, b} {
-				box.hire("petitions", domain.RolePetitionOfficer, box.Organisation())
-				box.hire("justice", domain.RoleJusticeOfficer, box.Organisation())
+				box.hire("petitions", domain.RolePetitionOfficer, box.Ledger.Organisation())
+				box.hire("justice", domain.RoleJusticeOfficer, box.Ledger.Organisation())
 			}
 			type sent struct {
 				r    *domain.Record
@@ -445,7 +447,7 @@ func TestNeighboursOpenWhatIsSentToThem(t *testing.T) {
 				how  domain.Effect
 			}
 			var all []sent
-			for _, def := range a.Policy.Load().Kinds() {
+			for _, def := range a.Ledger.Policy.Load().Kinds() {
 				for _, how := range []domain.Effect{domain.CopyTo, domain.OfferTo} {
 					step, ok := records.StepOf(def, how)
 					if !search.Searchable(def) || !ok {
@@ -455,7 +457,7 @@ func TestNeighboursOpenWhatIsSentToThem(t *testing.T) {
 					s := sent{r: r, def: def, how: how}
 					if id, attaches := records.StepOf(def, domain.Attach); attaches {
 						attach, _ := def.Step(id)
-						if !policy.MayTake(a.Policy.Load(), a.people[who], def, attach, r) {
+						if !policy.MayTake(a.Ledger.Policy.Load(), a.people[who], def, attach, r) {
 							t.Fatalf("%s may report %s, and attach nothing", who, def.ID)
 						}
 						f := a.attach(who, r)
@@ -475,7 +477,7 @@ func TestNeighboursOpenWhatIsSentToThem(t *testing.T) {
 					}
 				}
 			}
-			asked, err := top.Create(
+			asked, err := top.Matters.Create(
 				context.Background(),
 				top.people["officer"],
 				"event",
@@ -485,7 +487,7 @@ func TestNeighboursOpenWhatIsSentToThem(t *testing.T) {
 			if err != nil {
 				t.Fatal(err)
 			}
-			event, _, _ := top.Policy.Load().Kind("event")
+			event, _, _ := top.Ledger.Policy.Load().Kind("event")
 			asked = top.step("officer", asked, "assist", matter.Input{Inputs: map[string]any{"targets": []string{other}}})
 			all = append(all, sent{r: asked, def: event, how: domain.AskAssist})
 			c.heal()
@@ -499,7 +501,7 @@ func TestNeighboursOpenWhatIsSentToThem(t *testing.T) {
 					if s.how == domain.OfferTo && !slices.Contains(takes.Roles, b.people[who].Grants[0].Role) {
 						continue
 					}
-					v, err := b.View(b.people[who], s.r.ID)
+					v, err := b.Views.Page(b.people[who], s.r.ID)
 					if err != nil || !strings.Contains(v.Title+fmt.Sprint(v.Fields), "内情") {
 						t.Errorf("%s, %s: %s there reads %q, %v", s.def.ID, s.how, who, v.Title, err)
 						continue
@@ -513,7 +515,7 @@ func TestNeighboursOpenWhatIsSentToThem(t *testing.T) {
 					}
 				}
 				refusal := fixture.Unless(s.def.Family == domain.FamilyNotice, errs.ErrNotFound)
-				if v, err := b.View(b.people["grid"], s.r.ID); !errors.Is(err, refusal) {
+				if v, err := b.Views.Page(b.people["grid"], s.r.ID); !errors.Is(err, refusal) {
 					t.Errorf("%s, %s: a grid member there reads %q, %v", s.def.ID, s.how, v.Title, err)
 				}
 			}
@@ -543,7 +545,7 @@ func TestNeighboursOpenItInEveryState(t *testing.T) {
 	}
 	c.heal()
 	c.raise()
-	here, p := &reaching{a}, a.Policy.Load()
+	here, p := &reaching{a}, a.Ledger.Policy.Load()
 	type sent struct {
 		*placed
 		how domain.Effect
@@ -574,11 +576,12 @@ func TestNeighboursOpenItInEveryState(t *testing.T) {
 	c.heal()
 	c.attends(a, b)
 	for _, m := range all {
-		v, err := b.View(b.people["leader"], m.ID)
+		v, err := b.Views.Page(b.people["leader"], m.ID)
 		if err != nil || !strings.Contains(v.Title+fmt.Sprint(v.Fields), "内情") {
 			t.Errorf("%s, %s, %s: the leader there reads %q, %v", m.def.ID, m.State, m.how, v.Title, err)
 		}
-		if _, err := b.View(b.people["grid"], m.ID); !errors.Is(err, fixture.Unless(m.def.Family == domain.FamilyNotice, errs.ErrNotFound)) {
+		if _, err := b.Views.Page(b.people["grid"], m.ID); !errors.Is(err,
+			fixture.Unless(m.def.Family == domain.FamilyNotice, errs.ErrNotFound)) {
 			t.Errorf("%s, %s, %s: a grid member there: %v", m.def.ID, m.State, m.how, err)
 		}
 	}
@@ -589,7 +592,7 @@ func TestNeighboursOpenItInEveryState(t *testing.T) {
 func (b *testBox) sends(r *domain.Record, step string, in matter.Input) (*domain.Record, bool) {
 	b.t.Helper()
 	for _, who := range []string{"duty", "leader", "petitions", "justice"} {
-		after, err := b.Step(context.Background(), b.people[who], r.ID, step, "", in)
+		after, err := b.Matters.Step(context.Background(), b.people[who], r.ID, step, "", in)
 		if err == nil {
 			return after, true
 		}
@@ -607,7 +610,7 @@ func TestWhoReportedOrSentARestrictedMatterFollowsIt(t *testing.T) {
 	t.Parallel()
 	b := newReachingAt(t, 2) // From level 3 on, the receipt of the dispatch would raise the level that the box has written.
 	ctx := context.Background()
-	r, err := b.Create(
+	r, err := b.Matters.Create(
 		ctx,
 		b.people["reporter"],
 		"event",
@@ -619,14 +622,14 @@ func TestWhoReportedOrSentARestrictedMatterFollowsIt(t *testing.T) {
 	}
 	r = b.step("sender", r, "accept", matter.Input{})
 	r = b.step("sender", r, "dispatch", matter.Input{Inputs: map[string]any{"to": fixture.Police}})
-	if b.Spoken() != 1 {
-		t.Errorf("level %d is needed for what any box reads", b.Spoken())
+	if b.Ledger.Spoken() != 1 {
+		t.Errorf("level %d is needed for what any box reads", b.Ledger.Spoken())
 	}
 	r = b.step("sender", r, "urge", matter.Input{Note: "请尽快到场"})
 	b.attach("reporter", r)
 	for who, steps := range map[string][]string{"sender": {"attach", "note", "urge"}, "reporter": {"attach", "note", "urge"}} {
 		r = b.step(who, r, "note", matter.Input{Note: "又听到哭声"})
-		v, err := b.View(b.people[who], r.ID)
+		v, err := b.Views.Page(b.people[who], r.ID)
 		own := slices.ContainsFunc(v.Timeline, func(e api.TimelineEntry) bool { text, _ := saidIn(e); return text == "又听到哭声" })
 		if err != nil || !own || v.Sight != "summary" || v.Number == "" || v.StateTitle == "" || v.Dispatch == nil ||
 			strings.Contains(fmt.Sprintf("%+v", v), "今晚") {
@@ -643,7 +646,7 @@ func TestWhoReportedOrSentARestrictedMatterFollowsIt(t *testing.T) {
 	if sees := b.whoSees(r.ID); !slices.Equal(sees, []string{"chief", "police", "reporter", "sender"}) {
 		t.Errorf("seen by %v", sees)
 	}
-	if b.Spoken() != 2 {
+	if b.Ledger.Spoken() != 2 {
 		t.Error("a county of the older rules could not read this, and is not asked")
 	}
 	b.check()
@@ -652,7 +655,7 @@ func TestWhoReportedOrSentARestrictedMatterFollowsIt(t *testing.T) {
 		t.Fatal(err)
 	}
 	b.open()
-	if again, err := b.Record(r.ID); err != nil || again.Urged != 1 || len(again.Files) != 1 || len(again.Appended) != len(r.Appended) {
+	if again, err := b.Ledger.Record(r.ID); err != nil || again.Urged != 1 || len(again.Files) != 1 || len(again.Appended) != len(r.Appended) {
 		t.Errorf("made anew: %+v, %v", again, err)
 	}
 }
@@ -668,8 +671,8 @@ func TestWhoHelpsIsToldSo(t *testing.T) {
 	for name, want := range map[string][2]bool{
 		"team": {true, false}, "police": {false, false}, "told": {false, true}, "sender": {false, false},
 	} {
-		v, err := b.View(b.people[name], r.ID)
-		unread, failed := b.Every(t.Context(), b.people[name], view.Query{Queue: "unread"}, func(lookup.Found) bool { return true })
+		v, err := b.Views.Page(b.people[name], r.ID)
+		unread, failed := b.Views.QueryAll(t.Context(), b.people[name], view.Query{Queue: "unread"}, func(lookup.Found) bool { return true })
 		if got := [2]bool{v.Helps, len(unread) > 0}; err != nil || failed != nil || got != want {
 			t.Errorf("%s helps, and has it to read: %v, want %v; %v %v", name, got, want, err, failed)
 		}
@@ -698,19 +701,19 @@ func TestNobodyThere(t *testing.T) {
 	t.Parallel()
 	b := newReaching(t)
 	ctx := context.Background()
-	_, log := b.begun(b.Policy.Load().Definitions[b.Policy.Load().Current[records.KindDutyLog]])
-	if _, err := b.Step(ctx, b.people["sender"], log.ID, "copy", "",
+	_, log := b.begun(b.Ledger.Policy.Load().Definitions[b.Ledger.Policy.Load().Current[records.KindDutyLog]])
+	if _, err := b.Matters.Step(ctx, b.people["sender"], log.ID, "copy", "",
 		matter.Input{Inputs: map[string]any{"targets": []string{fixture.OtherVillage}}}); !fixture.RefusedAs(err, "targets: nobody_reads") {
 		t.Errorf("a village is told of the duty log: %v", err)
 	}
-	empty := b.Policy.Load().ByCode[other]
-	if _, err := b.Step(ctx, b.admin(domain.RoleSystemAdmin), empty.Record, "amend", "",
+	empty := b.Ledger.Policy.Load().ByCode[other]
+	if _, err := b.Matters.Step(ctx, b.admin(domain.RoleSystemAdmin), empty.Record, "amend", "",
 		matter.Input{Fields: map[string]any{"phone": "0575-87010000"}}); err != nil {
 		t.Fatal(err)
 	}
 	r := b.step("sender", b.report("sender", "河道漂浮物"), "accept", matter.Input{})
 	r = b.step("sender", r, "copy", matter.Input{Inputs: map[string]any{"targets": []string{other, fixture.EnforcementTeam}}})
-	v, err := b.View(b.people["sender"], r.ID)
+	v, err := b.Views.Page(b.people["sender"], r.ID)
 	if err != nil || len(v.Unreached) != 1 || v.Unreached[0].ID != other || !strings.Contains(v.Unreached[0].Text, "请打电话：0575-87010000") {
 		t.Errorf("%+v %v", v.Unreached, err)
 	}
@@ -721,7 +724,7 @@ func TestNobodyThere(t *testing.T) {
 func TestOldCopiesAreReadable(t *testing.T) {
 	t.Parallel()
 	c, top, a, _ := federation(t)
-	r, err := top.Create(
+	r, err := top.Matters.Create(
 		context.Background(),
 		top.people["officer"],
 		"notice",
@@ -731,7 +734,7 @@ func TestOldCopiesAreReadable(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if err := top.Do(context.Background(), func(t *matter.Turn) error {
+	if err := top.Matters.Transact(context.Background(), func(t *matter.Turn) error {
 		_, err := t.Stage(&envelope.Operation{Record: r.ID, Class: envelope.ClassB, Step: "copy", Definition: r.Definition,
 			Actor: envelope.Actor{User: top.people["duty"].User, Organisation: "330681", Role: domain.RoleDutyOfficer},
 			Open:  map[string]any{domain.InTargets: []string{township}}}, nil)
@@ -747,7 +750,7 @@ func TestOldCopiesAreReadable(t *testing.T) {
 	for range 2 {
 		top.close()
 		top.open()
-		if err := top.Attend(context.Background()); err != nil {
+		if err := top.Matters.Attend(context.Background()); err != nil {
 			t.Fatal(err)
 		}
 		c.live(top)
@@ -758,7 +761,7 @@ func TestOldCopiesAreReadable(t *testing.T) {
 			t.Errorf("%s reads %q", who, title)
 		}
 	}
-	if r, err := a.Record(r.ID); err != nil || len(r.Appended) != 2 {
+	if r, err := a.Ledger.Record(r.ID); err != nil || len(r.Appended) != 2 {
 		t.Errorf("granted more than once: %+v, %v", r.Appended, err)
 	}
 }
@@ -768,7 +771,7 @@ func TestLongQueueShowsWhatHasJustCome(t *testing.T) {
 	t.Parallel()
 	b := newTestBox(t)
 	sent := func(urgency string) (r *domain.Record) {
-		r, err := b.Create(
+		r, err := b.Matters.Create(
 			context.Background(),
 			b.people["duty"],
 			"event",
@@ -802,7 +805,7 @@ func TestWhoHandedItOverFollowsIt(t *testing.T) {
 	c, top, a, b := federation(t)
 	c.raise()
 	ctx := context.Background()
-	r, err := a.Create(
+	r, err := a.Matters.Create(
 		ctx,
 		a.people["duty"],
 		"event",
@@ -816,12 +819,12 @@ func TestWhoHandedItOverFollowsIt(t *testing.T) {
 	c.heal()
 	r = b.step("duty", r, "take_over", quoting(r))
 	c.heal()
-	if v, err := a.View(a.people["duty"], r.ID); err != nil || v.Sight != "summary" || v.CustodianName != "店口镇" || v.Title != "" {
+	if v, err := a.Views.Page(a.people["duty"], r.ID); err != nil || v.Sight != "summary" || v.CustodianName != "店口镇" || v.Title != "" {
 		t.Errorf("the desk that had it sees %+v, %v", v, err)
 	}
 	a.step("duty", r, "urge", matter.Input{})
 	a.step("duty", r, "note", matter.Input{Note: "邻居又来电"})
-	if _, err := a.Step(ctx, a.people["duty"], r.ID, "dispatch", "",
+	if _, err := a.Matters.Step(ctx, a.people["duty"], r.ID, "dispatch", "",
 		matter.Input{Inputs: map[string]any{"to": township + "001"}}); !errors.Is(
 		err,
 		errs.ErrForbidden,
@@ -829,15 +832,15 @@ func TestWhoHandedItOverFollowsIt(t *testing.T) {
 		t.Errorf("and sends it on: %v", err)
 	}
 	c.heal()
-	v, err := b.View(b.people["duty"], r.ID)
+	v, err := b.Views.Page(b.people["duty"], r.ID)
 	if err != nil || v.Urged != 1 ||
 		!slices.ContainsFunc(v.Timeline, func(e api.TimelineEntry) bool { text, _ := saidIn(e); return text == "邻居又来电" }) {
 		t.Errorf("where it is they read %+v, %v", v.Timeline, err)
 	}
-	if _, err := a.View(a.people["grid"], r.ID); !errors.Is(err, errs.ErrNotFound) {
+	if _, err := a.Views.Page(a.people["grid"], r.ID); !errors.Is(err, errs.ErrNotFound) {
 		t.Errorf("a grid member of the township that had it: %v", err)
 	}
-	own, err := top.Create(
+	own, err := top.Matters.Create(
 		ctx,
 		top.people["officer"],
 		"event",
@@ -847,7 +850,7 @@ func TestWhoHandedItOverFollowsIt(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if _, err := top.Step(ctx, top.people["officer"], own.ID, "dispatch", "",
+	if _, err := top.Matters.Step(ctx, top.people["officer"], own.ID, "dispatch", "",
 		matter.Input{Inputs: map[string]any{"to": township}}); !fixture.RefusedAs(err, "to: another_house") {
 		t.Errorf("the county dispatches to a township that cannot sign for it: %v", err)
 	}

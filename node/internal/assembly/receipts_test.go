@@ -20,7 +20,7 @@ func TestDispatchReceipts(t *testing.T) {
 	seen := func() (delivered, read, signed, arrived bool) {
 		t.Helper()
 		b.clock.advance(time.Minute)
-		view, err := b.View(b.people["duty"], r.ID)
+		view, err := b.Views.Page(b.people["duty"], r.ID)
 		if err != nil || view.Dispatch == nil {
 			t.Fatalf("%+v %v", view.Dispatch, err)
 		}
@@ -36,7 +36,7 @@ func TestDispatchReceipts(t *testing.T) {
 	if d, read, _, _ := seen(); !d || read {
 		t.Errorf("listed there: delivered %t, read %t", d, read)
 	}
-	if _, err := b.View(b.people["station"], r.ID); err != nil {
+	if _, err := b.Views.Page(b.people["station"], r.ID); err != nil {
 		t.Fatal(err)
 	}
 	if _, read, signed, _ := seen(); !read || signed {

@@ -20,11 +20,11 @@ import (
 func pass(t *testing.T, from, to *testBox, after uint64) {
 	t.Helper()
 	read := func() error {
-		return testJournals{}.Range(ledger.JournalFilesOf(from.dir, "", from.ID.Origin()), func(g envelope.Replayed) error {
-			if g.Head.Incarnation != from.ID.Incarnation() || g.Head.Seq <= after {
+		return testJournals{}.Range(ledger.JournalFilesOf(from.dir, "", from.Ledger.ID.Origin()), func(g envelope.Replayed) error {
+			if g.Head.Incarnation != from.Ledger.ID.Incarnation() || g.Head.Seq <= after {
 				return nil
 			}
-			return to.Relay(
+			return to.Ledger.Relay(
 				context.Background(),
 				&envelope.Range{
 					Origin:      g.Head.Origin,
@@ -55,8 +55,8 @@ func TestIslandWorksTogether(t *testing.T) {
 	for name, answerFirst := range map[string]bool{"in order": false, "the answer first": true} {
 		t.Run(name, func(t *testing.T) {
 			c, _, a, b := federation(t)
-			from := a.Flow.Overlay.Answered()
-			_, base, err := b.Digest()
+			from := a.Ledger.Flow.Overlay.Answered()
+			_, base, err := b.Ledger.Digest()
 			if err != nil {
 				t.Fatal(err)
 			}
@@ -64,7 +64,7 @@ func TestIslandWorksTogether(t *testing.T) {
 			r = a.step("duty", r, "offer", offerTo(other))
 			pass(t, a, b, from)
 			pass(t, a, b, from) // it comes again
-			seen, err := b.Record(r.ID)
+			seen, err := b.Ledger.Record(r.ID)
 			if err != nil || seen.Offer == nil || len(seen.Steps) != len(r.Steps) {
 				t.Fatalf("the neighbour sees %+v, %v", seen, err)
 			}
@@ -75,13 +75,13 @@ func TestIslandWorksTogether(t *testing.T) {
 			}
 			taken := b.step("duty", seen, "take_over", quoting(seen))
 			pass(t, b, a, 0)
-			if back, err := a.Record(r.ID); err != nil || back.Custodian != other {
+			if back, err := a.Ledger.Record(r.ID); err != nil || back.Custodian != other {
 				t.Errorf("the sender does not see that it was taken over: %v", err)
 			}
-			if err := b.Settled(context.Background()); err != nil {
+			if err := b.Ledger.Sync(context.Background()); err != nil {
 				t.Fatal(err)
 			}
-			if _, now, err := b.Digest(); err != nil || string(now) != string(base) {
+			if _, now, err := b.Ledger.Digest(); err != nil || string(now) != string(base) {
 				t.Errorf("what has no place changed what was agreed on: %v", err)
 			}
 			if answerFirst {
@@ -106,7 +106,7 @@ func (c *county) rest() {
 	c.t.Helper()
 	c.idle()
 	for _, box := range c.boxes {
-		if n, err := box.Pending(context.Background()); err != nil || n > 0 {
+		if n, err := box.Ledger.Pending(context.Background()); err != nil || n > 0 {
 			c.t.Fatalf("%d records wait: %v", n, err)
 		}
 	}
@@ -126,16 +126,16 @@ func TestRelayedAndOrderedConverge(t *testing.T) {
 			case 0:
 				known = append(known, box.reportHere("又一件"))
 			case 1:
-				now, err := box.Record(r.ID)
-				if err == nil && now.State == "reported" && now.Custodian == box.Organisation() {
+				now, err := box.Ledger.Record(r.ID)
+				if err == nil && now.State == "reported" && now.Custodian == box.Ledger.Organisation() {
 					box.step("duty", now, "accept", matter.Input{})
 				}
 			case 2:
-				if _, err := countyBox.Record(r.ID); err == nil {
+				if _, err := countyBox.Ledger.Record(r.ID); err == nil {
 					countyBox.step("officer", r, "instruct", matter.Input{Note: "请办"})
 				}
 			case 3:
-				c.propose(box, box.ID.Incarnation(), 1+rng.IntN(5))
+				c.propose(box, box.Ledger.ID.Incarnation(), 1+rng.IntN(5))
 			case 4:
 				c.apply(other, 1+rng.IntN(4))
 			case 5:
@@ -157,20 +157,20 @@ func TestRelayedAndOrderedConverge(t *testing.T) {
 func TestWithdrawnIsGone(t *testing.T) {
 	t.Parallel()
 	c, _, a, b := federation(t)
-	from := a.Flow.Overlay.Answered()
+	from := a.Ledger.Flow.Overlay.Answered()
 	r := a.reportHere("只在旧盘上的事")
 	pass(t, a, b, from)
-	seen, err := b.Record(r.ID)
+	seen, err := b.Ledger.Record(r.ID)
 	if err != nil {
 		t.Fatal(err)
 	}
 	if badge := badgeOf(t, b, seen); badge != "on_n_boxes" {
 		t.Errorf("badge %s", badge)
 	}
-	if err := b.Withdraw(context.Background(), a.ID.Origin(), a.ID.Incarnation()); err != nil {
+	if err := b.Ledger.Withdraw(context.Background(), a.Ledger.ID.Origin(), a.Ledger.ID.Incarnation()); err != nil {
 		t.Fatal(err)
 	}
-	if gone, err := b.Record(r.ID); err != nil && !errors.Is(err, errs.ErrNotFound) || err == nil && !gone.Refused {
+	if gone, err := b.Ledger.Record(r.ID); err != nil && !errors.Is(err, errs.ErrNotFound) || err == nil && !gone.Refused {
 		t.Errorf("it is still shown: %v", err)
 	}
 	c.heal() // it was only late
@@ -183,11 +183,11 @@ func TestOperationsRelayedWhileTheyAreOrderedDoNotStayPending(t *testing.T) {
 	t.Parallel()
 	c, _, a, b := federation(t)
 	for range 20 {
-		from := a.Flow.Overlay.Answered()
+		from := a.Ledger.Flow.Overlay.Answered()
 		a.reportHere("同时到达的事")
 		c.live(a)
 		var heard []*envelope.Range
-		for _, batch := range c.Batches[b.County.Place.Load().Index.N:] {
+		for _, batch := range c.Batches[b.Ledger.County.Place.Load().Index.N:] {
 			for _, e := range batch.Entries {
 				if e.Op != nil && e.Op.Seq > from {
 					heard = append(heard, &envelope.Range{Ops: [][]byte{e.Bytes}})
@@ -196,12 +196,12 @@ func TestOperationsRelayedWhileTheyAreOrderedDoNotStayPending(t *testing.T) {
 		}
 		relayed := make(chan error, 1)
 		go func() {
-			for b.County.Place.Load().Index.N < uint64(len(c.Batches)) {
+			for b.Ledger.County.Place.Load().Index.N < uint64(len(c.Batches)) {
 				runtime.Gosched()
 			}
 			var err error
 			for _, r := range heard {
-				err = errors.Join(err, b.Relay(context.Background(), r))
+				err = errors.Join(err, b.Ledger.Relay(context.Background(), r))
 			}
 			relayed <- err
 		}()

@@ -16,20 +16,20 @@ import (
 func (b *testBox) closedUnder(version uint32) *domain.Record {
 	b.t.Helper()
 	ctx := context.Background()
-	for _, k := range b.Kinds.Embedded.Versions() {
+	for _, k := range b.Ledger.Kinds.Embedded.Versions() {
 		if k.Ref.ID != "event" || k.Ref.Version != version {
 			continue
 		}
-		if err := b.Adopt(ctx, b.BoxCaller(), k.Definition, string(k.Source)); err != nil {
+		if err := b.Matters.Adopt(ctx, b.Ledger.OwnCaller(), k.Definition, string(k.Source)); err != nil {
 			b.t.Fatal(err)
 		}
 		step, _ := matter.CreateStep(k.Definition, "register")
 		d := &matter.Draft{Caller: b.people["duty"], Def: k.Definition, Ref: k.Ref, Step: step, Record: matter.NewRecordID()}
-		if err := b.Fill(b.Policy.Load(), d, nil,
+		if err := b.Matters.Parse(b.Ledger.Policy.Load(), d, nil,
 			matter.Input{Fields: map[string]any{"title": "围墙挡住采光", "type": "01", "village": village}}); err != nil {
 			b.t.Fatal(err)
 		}
-		r, err := b.Submit(ctx, d)
+		r, err := b.Matters.SubmitOne(ctx, d)
 		if err != nil {
 			b.t.Fatal(err)
 		}
@@ -47,7 +47,7 @@ func (b *testBox) closedUnder(version uint32) *domain.Record {
 func TestCalledBackAndNotSettled(t *testing.T) {
 	t.Parallel()
 	b := newTestBox(t)
-	newest, _, _ := b.Policy.Load().Kind("event")
+	newest, _, _ := b.Ledger.Policy.Load().Kind("event")
 	for version := uint32(1); version <= newest.Version; version++ {
 		r := b.closedUnder(version)
 		if r.State != "closed" || r.Definition.Version != version {
@@ -55,7 +55,7 @@ func TestCalledBackAndNotSettled(t *testing.T) {
 		}
 		b.clock.advance(20 * 24 * time.Hour)
 		offered := func() bool {
-			v, err := b.View(b.people["duty"], r.ID)
+			v, err := b.Views.Page(b.people["duty"], r.ID)
 			if err != nil {
 				t.Fatal(err)
 			}
@@ -67,7 +67,7 @@ func TestCalledBackAndNotSettled(t *testing.T) {
 		if !offered() {
 			t.Errorf("%d: nobody can open it again", version)
 		}
-		if v, _ := b.View(b.people["station"], r.ID); slices.ContainsFunc(
+		if v, _ := b.Views.Page(b.people["station"], r.ID); slices.ContainsFunc(
 			v.Actions,
 			func(a api.Action) bool { return a.Step == "call_back" },
 		) {
@@ -79,7 +79,7 @@ func TestCalledBackAndNotSettled(t *testing.T) {
 		if r.State != "in_progress" || r.Holder != township+"-S01" || r.Definition.Version != under || offered() {
 			t.Errorf("%d: %s with %s under %d", version, r.State, r.Holder, r.Definition.Version)
 		}
-		clocks, err := b.Deadlines(b.Policy.Load(), newest, r)
+		clocks, err := b.Ledger.Deadlines(b.Ledger.Policy.Load(), newest, r)
 		if err != nil {
 			t.Fatal(err)
 		}

@@ -14,13 +14,13 @@ const (
 
 // scrubWhenDue checks for damage once a day, and after each start while damage is known, since it may have been repaired.
 func (b *Box) scrubWhenDue(ctx context.Context) error {
-	if time.Since(b.Lifecycle.Started) < scrubLook {
+	if time.Since(b.Ledger.Lifecycle.Started) < scrubLook {
 		return nil
 	}
-	now, _ := b.Clock.Now()
+	now, _ := b.Ledger.Clock.Now()
 	last, err := b.System.Upkeep.LastCheck()
 	age := time.Duration(now-last.At) * time.Millisecond
-	if err == nil && age.Abs() < scrubEvery && (!last.Damaged || age < time.Since(b.Lifecycle.Started)) {
+	if err == nil && age.Abs() < scrubEvery && (!last.Damaged || age < time.Since(b.Ledger.Lifecycle.Started)) {
 		return nil
 	}
 	return b.scrub(ctx)
@@ -36,13 +36,13 @@ func (b *Box) scrub(ctx context.Context) error {
 	if suspicion == nil {
 		return b.System.Upkeep.NoteCheck(false)
 	}
-	b.Log.Warn("the background check suspects damage, so everything is checked", "err", suspicion)
+	b.Ledger.Log.Warn("the background check suspects damage, so everything is checked", "err", suspicion)
 	report, err := b.Check(ctx, CheckOptions{Progress: func(string, int64, int64) {}})
 	if ctx.Err() != nil {
 		return ctx.Err()
 	}
 	for _, problem := range report.Problems {
-		b.Log.Error("damage was found", "problem", problem)
+		b.Ledger.Log.Error("damage was found", "problem", problem)
 	}
 	if err != nil { // What cannot be checked is not whole.
 		return errors.Join(err, b.System.Upkeep.NoteCheck(true))
@@ -61,20 +61,20 @@ func (b *Box) readEverything(ctx context.Context) error {
 		return ctx.Err()
 	}
 	var r CheckReport
-	last := b.Flow.Overlay.Answered()
+	last := b.Ledger.Flow.Overlay.Answered()
 	paced := func(string, int64, int64) { _ = rest() } // The walk itself ends with the context.
-	if err := r.checkFiles(ctx, b.Opts.Journals, b.JournalFiles(), b.Opts.Dir, b.ID, last, paced); err != nil {
+	if err := r.checkFiles(ctx, b.Ledger.Opts.Journals, b.Ledger.JournalFiles(), b.Ledger.Opts.Dir, b.Ledger.ID, last, paced); err != nil {
 		return err
 	}
 	if last > 0 {
-		r.problem(r.reaches(b.ID.Incarnation(), last))
+		r.problem(r.reaches(b.Ledger.ID.Incarnation(), last))
 	}
-	agreed, err := b.AgreedFiles()
+	agreed, err := b.Ledger.AgreedFiles()
 	if err == nil && agreed.Position != nil {
-		_, err = b.Opts.Journals.CheckAgreed(agreed)
+		_, err = b.Ledger.Opts.Journals.CheckAgreed(agreed)
 	}
 	r.problem(errors.Join(err, rest()))
-	r.problem(b.Store.ReadThrough(rest))
+	r.problem(b.Ledger.Store.ReadThrough(rest))
 	r.problem(b.missingBlobs(ctx, &r))
 	if len(r.Problems) > 0 {
 		return errors.New(r.Problems[0])

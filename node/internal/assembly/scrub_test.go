@@ -34,7 +34,7 @@ func TestBackgroundCheckNoticesDamage(t *testing.T) {
 	if line := look(); line.Name != "" {
 		t.Errorf("a box that has just started is checked: %+v", line)
 	}
-	b.Lifecycle.Started = b.Lifecycle.Started.Add(-scrubLook)
+	b.Ledger.Lifecycle.Started = b.Ledger.Lifecycle.Started.Add(-scrubLook)
 	if line := look(); !line.OK || b.readEverything(t.Context()) != nil {
 		t.Fatalf("a whole box: %+v, %v", line, b.readEverything(t.Context()))
 	}
@@ -78,7 +78,7 @@ func TestBackgroundCheckNoticesDamage(t *testing.T) {
 func TestDayWithoutBackupIsAnAlarm(t *testing.T) {
 	t.Parallel()
 	b := newTestBox(t)
-	b.Lifecycle.Started = b.Lifecycle.Started.Add(-time.Hour)
+	b.Ledger.Lifecycle.Started = b.Ledger.Lifecycle.Started.Add(-time.Hour)
 	after := func(d time.Duration, want int, what string) {
 		t.Helper()
 		b.clock.advance(d)
@@ -88,12 +88,12 @@ func TestDayWithoutBackupIsAnAlarm(t *testing.T) {
 	}
 	after(20*time.Hour, 0, "on the first day")
 	after(7*time.Hour, 1, "after a day without a schedule")
-	if err := b.NoteBackup("by-hand.fqb"); err != nil {
+	if err := b.Custody.NoteBackup("by-hand.fqb"); err != nil {
 		t.Fatal(err)
 	}
 	after(time.Minute, 0, "after a backup by hand")
 	after(27*time.Hour, 1, "a day later")
-	if err := b.ID.SetRecipient("demo"); err != nil {
+	if err := b.Ledger.ID.SetRecipient("demo"); err != nil {
 		t.Fatal(err)
 	}
 	after(time.Minute, 0, "in a demo")
@@ -103,7 +103,7 @@ func TestStoredSampleOfARestore(t *testing.T) {
 	t.Parallel()
 	b := newTestBox(t)
 	plan := `{"dir":"/media/fengqiao","hour":2,"keep":14,"chosen":1,"county":{"sending":"a.fqb","sending_at":3,"arrived":2}}`
-	if err := errors.Join(os.WriteFile(filepath.Join(b.dir, "backup.json"), []byte(plan), 0o600), b.ID.SetExtra(map[string]string{
+	if err := errors.Join(os.WriteFile(filepath.Join(b.dir, "backup.json"), []byte(plan), 0o600), b.Ledger.ID.SetExtra(map[string]string{
 		"restored":         `{"backup":1798308000000,"at":1798394400000,"incarnation":2,"recipient":"age1old"}`,
 		"restored_numbers": `{"event|2026":741}`, "restored_checked": "", "trial": "",
 		"restored_access": `{"restore":1798394400000,"caught_up":true,"answered":true}`})); err != nil {
@@ -114,13 +114,13 @@ func TestStoredSampleOfARestore(t *testing.T) {
 	if n := b.System.Upkeep.Nightly("en"); n.Dir != "/media/fengqiao" {
 		t.Errorf("%+v", n)
 	}
-	if r, open := b.Unreviewed(); !open || r.Hour() != "2026-12-27 02:00" || r.Gap() != 740 || r.Recipient != "age1old" {
+	if r, open := b.Ledger.Unreviewed(); !open || r.Hour() != "2026-12-27 02:00" || r.Gap() != 740 || r.Recipient != "age1old" {
 		t.Errorf("%+v at %s", r, r.Hour())
 	}
-	if c := b.Confirmation(); !c.CaughtUp || !c.Answered {
+	if c := b.Views.Confirmation(); !c.CaughtUp || !c.Answered {
 		t.Errorf("%+v", c)
 	}
-	if err := b.Local.Put("box", []byte("last_check"), []byte(`{"at":1798308000000,"damaged":true}`), time.Time{}); err != nil {
+	if err := b.Ledger.Local.Put("box", []byte("last_check"), []byte(`{"at":1798308000000,"damaged":true}`), time.Time{}); err != nil {
 		t.Fatal(err)
 	}
 	if line := b.healthLine("integrity"); !strings.Contains(line.Text, "Damage was found on 2026-12-27 02:00") {
@@ -139,7 +139,7 @@ func TestHealthSaysThatDamagedDraftsWereCleared(t *testing.T) {
 	if line := b.healthLine("integrity"); line.OK || !strings.Contains(line.Text, "drafts") {
 		t.Errorf("after the loss, Health says %+v", line)
 	}
-	if _, err := b.Record(report.ID); err != nil {
+	if _, err := b.Ledger.Record(report.ID); err != nil {
 		t.Error(err)
 	}
 	aside, err := filepath.Glob(path + ".damaged-*")

@@ -20,14 +20,15 @@ const countyDigits = 6 // of a county's code
 
 // SetupState is what the first-run wizard shows.
 func (b *Box) SetupState(lang string) api.SetupState {
-	now, quality := b.Clock.Now()
-	out := api.SetupState{Needed: b.SetupNeeded(), ServerTime: now, ClockOK: quality == envelope.TimeSet || quality == envelope.TimeSynced,
+	now, quality := b.Ledger.Clock.Now()
+	out := api.SetupState{Needed: b.Ledger.SetupNeeded(), ServerTime: now, ClockOK: quality == envelope.TimeSet ||
+		quality == envelope.TimeSynced,
 		ClockText: timesource.ClockText(quality).In(lang), Organisations: []api.Organisation{}}
 	if !out.Needed {
 		out.Join = b.joinProgress(lang)
 		return out
 	}
-	begun := b.Organisation() // by an attempt that was cut off
+	begun := b.Ledger.Organisation() // by an attempt that was cut off
 	for _, o := range b.Features.MasterData.Organisations().Items {
 		if begun != "" && o.Code != begun {
 			continue
@@ -40,8 +41,8 @@ func (b *Box) SetupState(lang string) api.SetupState {
 }
 
 func (b *Box) joinProgress(lang string) *api.SetupJoin {
-	p, own, unfinished := b.Policy.Load(), b.Organisation(), b.Joining().In(lang)
-	if unfinished == "" && !b.InCounty() {
+	p, own, unfinished := b.Ledger.Policy.Load(), b.Ledger.Organisation(), b.Ledger.Joining().In(lang)
+	if unfinished == "" && !b.Ledger.InCounty() {
 		return nil
 	}
 	return &api.SetupJoin{Done: unfinished == "" && p.Members != nil, Text: unfinished, Name: p.Name(own),
@@ -95,7 +96,7 @@ func (b *Box) FoundFrom(ctx context.Context, in api.SetupInput) (api.Sheet, erro
 
 func (b *Box) sheet(key *age.X25519Identity, codes []string) api.Sheet {
 	box := b.System.Upkeep.Describe("zh")
-	now, _ := b.Clock.Now()
+	now, _ := b.Ledger.Clock.Now()
 	shown := make([]string, len(codes))
 	for i, c := range codes {
 		shown[i] = c[:4] + "-" + c[4:8] + "-" + c[8:]
@@ -115,9 +116,9 @@ func (b *Box) sheet(key *age.X25519Identity, codes []string) api.Sheet {
 // codes are used up, or when the answer of the set-up never reached paper.
 // Archives made before still need the old one.
 func (b *Box) NewSheet(ctx context.Context) (api.Sheet, error) {
-	b.FoundMu.Lock()
-	defer b.FoundMu.Unlock()
-	if b.SetupNeeded() {
+	b.Matters.FoundMu.Lock()
+	defer b.Matters.FoundMu.Unlock()
+	if b.Ledger.SetupNeeded() {
 		return api.Sheet{}, errs.ErrNotSetUp
 	}
 	key, err := age.GenerateX25519Identity()
@@ -128,16 +129,16 @@ func (b *Box) NewSheet(ctx context.Context) (api.Sheet, error) {
 	if err := b.System.People.ReplaceSheet(ctx, hashes, key.Recipient().String()); err != nil {
 		return api.Sheet{}, err
 	}
-	return b.sheet(key, codes), b.NoteFor(envelope.RecordID{}, audit.Entry{Action: "new_sheet", Result: "ok"})
+	return b.sheet(key, codes), b.Ledger.AuditUser(envelope.RecordID{}, audit.Entry{Action: "new_sheet", Result: "ok"})
 }
 
 // ConfirmClock is called when a person has compared the clock with a true
 // one; numbers and cards are given again.
 func (b *Box) ConfirmClock() error {
-	if err := b.Clock.Compare(b.ID.SetExtra); err != nil {
+	if err := b.Ledger.Clock.Compare(b.Ledger.ID.SetExtra); err != nil {
 		return err
 	}
-	return b.NoteFor(envelope.RecordID{}, audit.Entry{Action: "confirm_clock", Result: "ok"})
+	return b.Ledger.AuditUser(envelope.RecordID{}, audit.Entry{Action: "confirm_clock", Result: "ok"})
 }
 
 // grouped writes a key in groups of five for reading from paper.

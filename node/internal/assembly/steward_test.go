@@ -29,10 +29,10 @@ func (c *county) reopen(b *testBox, m diskspace.Marks) {
 	var lines []envelope.Hash
 	for _, other := range c.boxes {
 		if other != b {
-			lines = append(lines, other.ID.Origin())
+			lines = append(lines, other.Ledger.ID.Origin())
 		}
 	}
-	b.ConnectCounty(func() (countylink.CountyLink, bool) { return countylink.CountyLink{Boxes: lines}, true })
+	b.Files.ConnectCounty(func() (countylink.CountyLink, bool) { return countylink.CountyLink{Boxes: lines}, true })
 }
 
 // cramped is a disk that takes own work, and nothing of others.
@@ -65,35 +65,35 @@ func TestKeeperWithoutRoomPassesTheDutyOn(t *testing.T) {
 	c.live(a)
 	c.everywhere()
 	c.comes("nobody is told that it lies on one disk", func() bool {
-		v, err := a.View(a.people["duty"], r.ID)
-		line, _ := a.AskCounty()
+		v, err := a.Views.Page(a.people["duty"], r.ID)
+		line, _ := a.Ledger.LinkStatus()
 		return err == nil && v.Badge.Code == string(domain.BadgeOneDisk) && line.Files == 1 && a.says("attachments", "磁盘空间不足") &&
 			a.says("county", "1 份附件仅存本机")
 	})
 	c.reopen(a, smallMarks) // it is known from the first moment
-	if line, _ := a.AskCounty(); line.Files != 1 {
+	if line, _ := a.Ledger.LinkStatus(); line.Files != 1 {
 		t.Errorf("after a start %d attachments wait", line.Files)
 	}
 
 	c.reopen(b, smallMarks)
-	c.comes("nobody keeps it for the full box", func() bool { return b.HasFile(f) })
+	c.comes("nobody keeps it for the full box", func() bool { return b.Files.Has(f) })
 	c.comes("its copy is not counted", func() bool {
-		line, _ := a.AskCounty()
+		line, _ := a.Ledger.LinkStatus()
 		return line.Files == 0 && a.file("duty", r, f).Copies == 2
 	})
-	if countyBox.HasFile(f) {
+	if countyBox.Files.Has(f) {
 		t.Fatal("the full box has it")
 	}
-	if err := b.Tidy(context.Background(), f.Hash); err != nil || !b.HasFile(f) {
+	if err := b.Files.Tidy(context.Background(), f.Hash); err != nil || !b.Files.Has(f) {
 		t.Fatalf("the only second copy is removed: %v", err)
 	}
 	c.reopen(countyBox, smallMarks)
-	c.comes("a box of the replica set does not fetch its own", func() bool { return countyBox.HasFile(f) })
+	c.comes("a box of the replica set does not fetch its own", func() bool { return countyBox.Files.Has(f) })
 	c.comes("the copy that is not needed stays", func() bool {
-		if err := b.Tidy(context.Background(), f.Hash); err != nil {
+		if err := b.Files.Tidy(context.Background(), f.Hash); err != nil {
 			t.Fatal(err)
 		}
-		return !b.HasFile(f)
+		return !b.Files.Has(f)
 	})
 }
 
@@ -109,7 +109,7 @@ func TestSmallDiskHidesNoFile(t *testing.T) {
 	r = a.step("duty", r, "offer", offerTo(other))
 	c.live(a)
 	c.everywhere()
-	c.comes("the buddy has no copy", func() bool { return countyBox.HasFile(f) })
+	c.comes("the buddy has no copy", func() bool { return countyBox.Files.Has(f) })
 	r = b.step("duty", r, "take_over", quoting(r))
 	c.live(b)
 	c.everywhere()
@@ -122,7 +122,7 @@ func TestSmallDiskHidesNoFile(t *testing.T) {
 			t.Fatalf("%d bytes, %v", len(body), err)
 		}
 	}
-	if _, err := os.Stat(b.ArrivingPath(f.Hash)); b.HasFile(f) || !errors.Is(err, os.ErrNotExist) {
+	if _, err := os.Stat(b.Files.ArrivingPath(f.Hash)); b.Files.Has(f) || !errors.Is(err, os.ErrNotExist) {
 		t.Error("it stays on a disk without room")
 	}
 	c.cut(a, countyBox)

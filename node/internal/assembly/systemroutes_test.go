@@ -6,11 +6,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/fengqiao/fengqiao/node/internal/core/custody"
-	"github.com/fengqiao/fengqiao/node/internal/core/files"
 	"github.com/fengqiao/fengqiao/node/internal/core/ledger"
-	"github.com/fengqiao/fengqiao/node/internal/core/lookup"
-	"github.com/fengqiao/fengqiao/node/internal/core/matter"
 	"github.com/fengqiao/fengqiao/node/internal/core/route"
 	"github.com/fengqiao/fengqiao/node/internal/core/view"
 	"github.com/fengqiao/fengqiao/node/internal/system/lists"
@@ -52,7 +48,7 @@ func TestSystemOffersOnlyListedRoutes(t *testing.T) {
 		}
 	}
 	for name, system := range systemRoutes {
-		core := view.New(matter.New(files.New(custody.New(lookup.New(ledger.New(ledger.Options{}))))))
+		core := newCore(ledger.Options{}).Views
 		ofCore := len(core.Routes)
 		system.register(core)
 		offered, listed := core.Routes[ofCore:], strings.Fields(system.ids)

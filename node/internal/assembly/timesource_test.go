@@ -75,7 +75,7 @@ func (s *timeServer) answer(question []byte, ms int64) []byte {
 
 func (b *testBox) clockIs(what string, want envelope.TimeQuality, ok bool, words string) {
 	b.t.Helper()
-	_, q := b.Box.Clock.Now()
+	_, q := b.Box.Ledger.Clock.Now()
 	s := b.System.Upkeep.ClockState("zh")
 	if q != want || s.OK != ok || !strings.Contains(s.Text, words) {
 		b.t.Errorf("%s: quality %v, %+v", what, q, s)
@@ -109,20 +109,20 @@ func TestTimeSource(t *testing.T) {
 	}
 
 	server.off.Store(-10_000)
-	b.Box.Clock.Ask(ctx)
+	b.Box.Ledger.Clock.Ask(ctx)
 	b.clockIs("ten seconds", envelope.TimeSet, false, "快 10.")
 	server.off.Store(90_000)
-	b.Box.Clock.Ask(ctx)
+	b.Box.Ledger.Clock.Ask(ctx)
 	b.clockIs("a minute and a half", envelope.TimeSuspect, false, "不可信")
 	if r := b.report("duty", "时钟不准"); r.Number != "" {
 		t.Errorf("the number %s is given under a wrong clock", r.Number)
 	}
 	server.off.Store(0)
 	server.stratum.Store(16) // not synchronised itself: no answer that counts
-	b.Box.Clock.Ask(ctx)
+	b.Box.Ledger.Clock.Ask(ctx)
 	b.clockIs("a server that knows no time", envelope.TimeSuspect, false, "不可信")
 	server.stratum.Store(2)
-	b.Box.Clock.Ask(ctx)
+	b.Box.Ledger.Clock.Ask(ctx)
 	b.clockIs("set right", envelope.TimeSynced, true, "0.0")
 
 	b.clock.advance(25 * time.Hour)
@@ -214,7 +214,7 @@ func TestSystemFollowsAnotherServer(t *testing.T) {
 				t.Fatal(err)
 			}
 		}
-		b.Box.Clock.Root = root
+		b.Box.Ledger.Clock.Root = root
 		s, err := b.System.Upkeep.SetClock(context.Background(), b.admin(domain.RoleSystemAdmin),
 			api.ClockInput{Source: "ntp", Server: server.address})
 		if err != nil {

@@ -25,7 +25,7 @@ func TestCrewToldByTelephone(t *testing.T) {
 	if b.later(time.Minute); b.ringing("red_card") != 0 {
 		t.Error("it knows, and the alarm rings on")
 	}
-	seen, err := b.View(b.people["duty"], r.ID)
+	seen, err := b.Views.Page(b.people["duty"], r.ID)
 	if err != nil || seen.Dispatch == nil || !strings.Contains(seen.Dispatch.To, "已电话通知") || seen.Dispatch.SignedAt != 0 {
 		t.Errorf("%+v %v", seen.Dispatch, err)
 	}

@@ -15,7 +15,7 @@ func MarkRestored(id *identity.Identity, backup time.Time, trial bool) error {
 
 // RefuseTrial returns an error for people if the box is a trial copy, and nil otherwise.
 func (b *Box) RefuseTrial() error {
-	if b.IsTrial() {
+	if b.Ledger.IsTrial() {
 		return errs.ErrTrial
 	}
 	return nil

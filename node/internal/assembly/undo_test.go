@@ -16,7 +16,7 @@ import (
 
 func nextOf(t *testing.T, b *testBox, who string, id envelope.RecordID) string {
 	t.Helper()
-	view, err := b.View(b.people[who], id)
+	view, err := b.Views.Page(b.people[who], id)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -36,28 +36,28 @@ func TestUndo(t *testing.T) {
 		t.Errorf("next is %q", got)
 	}
 	accepted := b.step("duty", r, "accept", matter.Input{})
-	if view, err := b.View(b.people["duty"], r.ID); err != nil || view.Undo == nil || view.Undo.Until <= b.clock.now.Load() {
+	if view, err := b.Views.Page(b.people["duty"], r.ID); err != nil || view.Undo == nil || view.Undo.Until <= b.clock.now.Load() {
 		t.Fatalf("%v: undo %+v", err, view.Undo)
 	}
-	if view, _ := b.View(b.people["leader"], r.ID); view.Undo != nil {
+	if view, _ := b.Views.Page(b.people["leader"], r.ID); view.Undo != nil {
 		t.Error("somebody else is offered to take it back")
 	}
-	if err := b.Undo(ctx, b.people["leader"], r.ID, lookup.Version(accepted)); !fixture.RefusedAs(err, "nothing_to_do") {
+	if err := b.Matters.Undo(ctx, b.people["leader"], r.ID, lookup.Version(accepted)); !fixture.RefusedAs(err, "nothing_to_do") {
 		t.Errorf("somebody else took it back: %v", err)
 	}
 	for range 2 { // the answer was lost: asking again is harmless
-		if err := b.Undo(ctx, b.people["duty"], r.ID, lookup.Version(accepted)); err != nil {
+		if err := b.Matters.Undo(ctx, b.people["duty"], r.ID, lookup.Version(accepted)); err != nil {
 			t.Fatal(err)
 		}
 	}
-	back, _ := b.Record(r.ID)
+	back, _ := b.Ledger.Record(r.ID)
 	if back.State != "reported" || len(back.Steps) != 3 {
 		t.Fatalf("%s after %d steps", back.State, len(back.Steps))
 	}
 	accepted = b.step("duty", back, "accept", matter.Input{})
 	b.clock.advance(matter.UndoWithin + time.Second)
 	var refusal *errs.Refusal
-	if err := b.Undo(ctx, b.people["duty"], r.ID, lookup.Version(accepted)); !errors.As(err, &refusal) ||
+	if err := b.Matters.Undo(ctx, b.people["duty"], r.ID, lookup.Version(accepted)); !errors.As(err, &refusal) ||
 		refusal.Verdict.Reason != domain.ReasonNothing {
 		t.Errorf("after two minutes: %v", err)
 	}

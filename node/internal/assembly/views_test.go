@@ -49,16 +49,16 @@ func TestI11OwnWordStaysVisible(t *testing.T) {
 	}
 	c.live(a)
 	look := func() error {
-		now, err := a.Record(r.ID)
+		now, err := a.Ledger.Record(r.ID)
 		if err != nil {
 			return err
 		}
 		for _, id := range said {
 			if !slices.ContainsFunc(append(slices.Clip(now.Steps), now.Appended...), func(e domain.Entry) bool { return e.Op == id }) {
-				return fmt.Errorf("%s is gone at %d", id, a.County.Place.Load().Index.N)
+				return fmt.Errorf("%s is gone at %d", id, a.Ledger.County.Place.Load().Index.N)
 			}
 		}
-		page, err := a.Records(context.Background(), a.people["duty"], view.Query{Limit: 50})
+		page, err := a.Views.Query(context.Background(), a.people["duty"], view.Query{Limit: 50})
 		if err == nil &&
 			!slices.ContainsFunc(
 				page.Items,
@@ -85,7 +85,7 @@ func TestI11OwnWordStaysVisible(t *testing.T) {
 			}
 		}
 	}()
-	for a.County.Place.Load().Index.N < uint64(len(c.Batches)) {
+	for a.Ledger.County.Place.Load().Index.N < uint64(len(c.Batches)) {
 		c.apply(a, 1)
 	}
 	close(done)
@@ -99,14 +99,14 @@ func TestI11OwnWordStaysVisible(t *testing.T) {
 // views are all records as people see them, and what waits on them.
 func (b *testBox) views() map[envelope.RecordID]string {
 	b.t.Helper()
-	if err := b.Settled(context.Background()); err != nil {
+	if err := b.Ledger.Sync(context.Background()); err != nil {
 		b.t.Fatal(err)
 	}
 	out := map[envelope.RecordID]string{}
 	var from envelope.RecordID
 	for more := true; more; {
 		var err error
-		from, more, err = b.Store.EachRecord(from, 1000, func(r *domain.Record) error {
+		from, more, err = b.Ledger.Store.EachRecord(from, 1000, func(r *domain.Record) error {
 			raw, err := envelope.Marshal(r)
 			out[r.ID] = string(raw)
 			return err
@@ -115,7 +115,7 @@ func (b *testBox) views() map[envelope.RecordID]string {
 			b.t.Fatal(err)
 		}
 	}
-	err := b.Store.Shadows(func(id envelope.RecordID, s *store.Shadow) error {
+	err := b.Ledger.Store.Shadows(func(id envelope.RecordID, s *store.Shadow) error {
 		base, err := envelope.Marshal(s.Base)
 		out[id] += fmt.Sprintf("%q %x", s.Pending, base)
 		return err
@@ -133,7 +133,7 @@ func (c *county) checkKilled(b *testBox) {
 	c.t.Helper()
 	killed := &testBox{t: b.t, clock: b.clock, people: b.people}
 	behind := filepath.Join(c.t.TempDir(), "store.db")
-	if err := b.Store.Copy(behind); err != nil {
+	if err := b.Ledger.Store.Copy(behind); err != nil {
 		c.t.Fatal(err)
 	}
 	want := b.views() // the journal is ahead of the copied store
@@ -143,7 +143,7 @@ func (c *county) checkKilled(b *testBox) {
 	}
 	killed.open()
 	defer killed.close()
-	c.apply(killed, int(b.County.Place.Load().Index.N-killed.County.Place.Load().Index.N))
+	c.apply(killed, int(b.Ledger.County.Place.Load().Index.N-killed.Ledger.County.Place.Load().Index.N))
 	have := killed.views()
 	for id, r := range want {
 		if have[id] != r {

@@ -14,7 +14,7 @@ import (
 // they may agree.
 func (b *testBox) hears(c policy.Caller) (told, agree bool) {
 	b.t.Helper()
-	list, err := b.Erasings(c)
+	list, err := b.Views.Erasures(c)
 	if err != nil {
 		b.t.Fatal(err)
 	}
@@ -49,17 +49,17 @@ func TestAccusationIsErased(t *testing.T) {
 					t.Errorf("%s hears of it: %v, may agree: %v", who, told, agree)
 				}
 			}
-			if _, err := b.View(b.people["deputy"], r.ID); !errors.Is(err, errs.ErrNotFound) {
+			if _, err := b.Views.Page(b.people["deputy"], r.ID); !errors.Is(err, errs.ErrNotFound) {
 				t.Errorf("who agrees reads it: %v", err)
 			}
-			if _, err := b.Step(t.Context(), b.people["accused"], r.ID, "erase", "", byRequest); !errors.Is(err, errs.ErrNotFound) {
+			if _, err := b.Matters.Step(t.Context(), b.people["accused"], r.ID, "erase", "", byRequest); !errors.Is(err, errs.ErrNotFound) {
 				t.Errorf("the accused: %v", err)
 			}
-			if r, err = b.Step(t.Context(), b.people[second], r.ID, "erase", "", matter.Input{}); err != nil {
+			if r, err = b.Matters.Step(t.Context(), b.people[second], r.ID, "erase", "", matter.Input{}); err != nil {
 				t.Fatal(err)
 			}
-			if v, err := b.View(b.people["leader"], r.ID); err != nil || v.Erasing == nil ||
-				v.Erasing.AgreedBy != b.StaffName(b.people[second].User) ||
+			if v, err := b.Views.Page(b.people["leader"], r.ID); err != nil || v.Erasing == nil ||
+				v.Erasing.AgreedBy != b.Lookup.StaffName(b.people[second].User) ||
 				v.Erasing.Until == 0 {
 				t.Fatalf("%+v %v", v.Erasing, err)
 			}
@@ -85,13 +85,13 @@ func TestAuditorIsTheSecondPerson(t *testing.T) {
 	if _, agree := b.hears(auditor); agree {
 		t.Error("the auditor decides although another leader can")
 	}
-	if _, err := b.Step(t.Context(), auditor, r.ID, "erase", "", matter.Input{}); !errors.Is(err, errs.ErrNotFound) {
+	if _, err := b.Matters.Step(t.Context(), auditor, r.ID, "erase", "", matter.Input{}); !errors.Is(err, errs.ErrNotFound) {
 		t.Errorf("taken all the same: %v", err)
 	}
-	if _, err := b.System.People.Disable(t.Context(), b.Technician(), b.people["deputy"].User, false); err != nil {
+	if _, err := b.System.People.Disable(t.Context(), b.Matters.Technician(), b.people["deputy"].User, false); err != nil {
 		t.Fatal(err)
 	}
-	if _, err := b.Step(t.Context(), auditor, r.ID, "erase", "", matter.Input{}); err != nil {
+	if _, err := b.Matters.Step(t.Context(), auditor, r.ID, "erase", "", matter.Input{}); err != nil {
 		t.Fatal(err)
 	}
 	b.clock.advance(matter.ErasingWait)

@@ -39,7 +39,7 @@ func TestEveryAuditedActionHasAWord(t *testing.T) {
 		}
 		for _, m := range audited.FindAllSubmatch(source, -1) {
 			seen++
-			if code := string(m[1]); b.Kinds.Embedded.Label("audit_action", code).ZH == code {
+			if code := string(m[1]); b.Ledger.Kinds.Embedded.Label("audit_action", code).ZH == code {
 				t.Errorf("%s: the action %s has no word", file, code)
 			}
 		}
@@ -58,13 +58,13 @@ func TestEveryAuditedActionHasAWord(t *testing.T) {
 func TestYesCarriesItsLabel(t *testing.T) {
 	t.Parallel()
 	b := newTestBox(t)
-	def, _, _ := b.Policy.Load().Kind(records.KindShift)
+	def, _, _ := b.Ledger.Policy.Load().Kind(records.KindShift)
 	at := slices.IndexFunc(def.Steps, func(s domain.Step) bool { return records.InputField(&s, "equipment_ok") != nil })
 	if at < 0 {
 		t.Fatal("no step of a shift asks for the equipment")
 	}
 	entry := domain.Entry{Step: def.Steps[at].ID, Inputs: map[string]any{"equipment_ok": true}}
-	got := b.Viewer(b.people["duty"]).Inputs(def, &def.Steps[at], entry)["equipment_ok"].Text
+	got := b.Views.For(b.people["duty"]).Inputs(def, &def.Steps[at], entry)["equipment_ok"].Text
 	if got != "设备已核对：是" {
 		t.Errorf("%q", got)
 	}
@@ -75,7 +75,7 @@ func TestStepsNameWhatTheyWereGiven(t *testing.T) {
 	t.Parallel()
 	b := newTestBox(t)
 	a := b.report("grid", "路口积水")
-	def, _, _ := b.Policy.Load().Kind("event")
+	def, _, _ := b.Ledger.Policy.Load().Kind("event")
 	given := map[string]any{
 		"record":   a.ID.String(),
 		"relation": "follows",
@@ -84,9 +84,9 @@ func TestStepsNameWhatTheyWereGiven(t *testing.T) {
 		"quote":    domain.OpText(a.LastA),
 		"reason":   records.ReasonTwice,
 	}
-	v := b.Viewer(b.people["duty"])
+	v := b.Views.For(b.people["duty"])
 	got := v.Inputs(def, nil, domain.Entry{Inputs: given})
-	for name, want := range map[string]string{"record": a.Number + " 路口积水", "relation": b.Kinds.Embedded.Label("relation",
+	for name, want := range map[string]string{"record": a.Number + " 路口积水", "relation": b.Ledger.Kinds.Embedded.Label("relation",
 		"follows").ZH, "limit": "3个工作日", "step": v.StepTitle(def, "accept"), "quote": "", "reason": "编号与别的事项重复"} {
 		if got[name].Text != strings.TrimSpace(want) || strings.Contains(want, "follows") {
 			t.Errorf("%s: %q, want %q", name, got[name].Text, want)
@@ -114,12 +114,12 @@ func TestLogIsCalledByItsContent(t *testing.T) {
 	t.Parallel()
 	b, ctx := newTestBox(t), context.Background()
 	long := strings.Repeat("汛", 70)
-	r, err := b.Create(ctx, b.people["duty"], "duty_log", "", matter.Input{Fields: map[string]any{"kind": "call", "content": long}})
+	r, err := b.Matters.Create(ctx, b.people["duty"], "duty_log", "", matter.Input{Fields: map[string]any{"kind": "call", "content": long}})
 	if err != nil {
 		t.Fatal(err)
 	}
-	def, _, _ := b.Policy.Load().Kind("duty_log")
-	v := b.Viewer(b.people["duty"])
+	def, _, _ := b.Ledger.Policy.Load().Kind("duty_log")
+	v := b.Views.For(b.people["duty"])
 	for sight, want := range map[domain.Sight]string{domain.SightTeam: strings.Repeat("汛", 60) + "…", domain.SightText: "",
 		domain.SightSummary: ""} {
 		row, err := v.Row(lookup.Found{Record: r, Def: def, Sight: sight})

@@ -22,13 +22,13 @@ func TestRefusalWaitsForItsCause(t *testing.T) {
 	b.openAs(ledger.Options{Journals: disk})
 	r := b.report("grid", "两家争水")
 	accept := func(meanwhile func()) error {
-		d, err := b.DraftStep(b.people["duty"], r.ID, "accept", "", matter.Input{})
+		d, err := b.Matters.DraftStep(b.people["duty"], r.ID, "accept", "", matter.Input{})
 		if err != nil {
 			return err
 		}
-		return b.Do(ctx, func(t *matter.Turn) error {
+		return b.Matters.Transact(ctx, func(t *matter.Turn) error {
 			meanwhile()
-			_, err := t.Decide(d, "")
+			_, err := t.StageDraft(d, "")
 			return err
 		})
 	}

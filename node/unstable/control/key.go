@@ -31,7 +31,7 @@ func (t tools) moveKey(c *call) (any, error) {
 	if in.WithSheet {
 		action = "recover_key"
 	}
-	err := t.o.Box.ID.MoveKey(in.To)
+	err := t.o.Box.Ledger.ID.MoveKey(in.To)
 	if errors.Is(err, identity.ErrNoSheet) {
 		err = errMoveNeedsSheet
 	} else if path, ok := errors.AsType[*fs.PathError](err); ok && path.Path == in.To.Path {
@@ -40,5 +40,5 @@ func (t tools) moveKey(c *call) (any, error) {
 			EN: "the box cannot read the new key, and keeps the old place: name a directory that its user may read (" + err.Error() + ")",
 		}}
 	}
-	return struct{}{}, t.o.Box.NoteCounty(envelope.RecordID{}, action, cmp.Or(in.To.Kind, "inside"), err)
+	return struct{}{}, t.o.Box.Views.NoteCounty(envelope.RecordID{}, action, cmp.Or(in.To.Kind, "inside"), err)
 }

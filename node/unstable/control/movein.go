@@ -97,7 +97,7 @@ func (t tools) moveIn(c *call) (any, error) {
 		return t.moved(caller, m), err
 	}
 	if in.User != "" {
-		return t.bringMove(c, caller, t.o.Box.Technician())
+		return t.bringMove(c, caller, t.o.Box.Matters.Technician())
 	}
 	out, err := t.bringMove(c, caller)
 	left := func(l api.MoveInList) bool { return !slices.Contains(ownLists, l.Kind) && l.State != "done" }

@@ -15,5 +15,5 @@ func (t tools) answerRestore(c *call) (any, error) {
 	if _, err := c.read(&in); err != nil {
 		return nil, err
 	}
-	return struct{}{}, t.o.Box.System.Upkeep.AnswerRestore(c.ctx, t.o.Box.Technician(), "", in)
+	return struct{}{}, t.o.Box.System.Upkeep.AnswerRestore(c.ctx, t.o.Box.Matters.Technician(), "", in)
 }

@@ -66,7 +66,7 @@ type Export struct {
 
 func (t tools) caller(user string) (policy.Caller, error) {
 	if user == "" {
-		c := t.o.Box.Technician()
+		c := t.o.Box.Matters.Technician()
 		c.Lang = "zh"
 		return c, nil
 	}
@@ -92,7 +92,7 @@ func (t tools) indexCheck(c *call) (any, error) {
 }
 
 func (t tools) indexRebuild(*call) (any, error) {
-	return struct{}{}, t.o.Box.System.Search.RebuildIndex(t.o.Box.Technician())
+	return struct{}{}, t.o.Box.System.Search.RebuildIndex(t.o.Box.Matters.Technician())
 }
 
 func (t tools) divisions(c *call) (any, error) {
@@ -115,7 +115,7 @@ func (t tools) divisions(c *call) (any, error) {
 }
 
 func (t tools) baseMap(c *call) (any, error) {
-	return t.o.Box.Features.Wall.SetBaseMap(t.o.Box.Technician(), c.body)
+	return t.o.Box.Features.Wall.SetBaseMap(t.o.Box.Matters.Technician(), c.body)
 }
 
 func (c *call) read(in any) ([]byte, error) {
@@ -292,7 +292,7 @@ func (t tools) resetPassword(c *call) (any, error) {
 	if !ok {
 		return nil, errs.ErrNotFound
 	}
-	return t.o.Box.System.People.ResetPassword(c.ctx, t.o.Box.Technician(), id)
+	return t.o.Box.System.People.ResetPassword(c.ctx, t.o.Box.Matters.Technician(), id)
 }
 
 func (t tools) resetSecondFactor(c *call) (any, error) {
@@ -304,7 +304,7 @@ func (t tools) resetSecondFactor(c *call) (any, error) {
 	if !ok {
 		return nil, errs.ErrNotFound
 	}
-	return struct{}{}, t.o.Box.System.People.ResetSecondFactor(c.ctx, t.o.Box.Technician(), id)
+	return struct{}{}, t.o.Box.System.People.ResetSecondFactor(c.ctx, t.o.Box.Matters.Technician(), id)
 }
 
 func (t tools) unlock(c *call) (any, error) {
@@ -316,11 +316,11 @@ func (t tools) unlock(c *call) (any, error) {
 	if !ok {
 		return nil, errs.ErrNotFound
 	}
-	return struct{}{}, t.o.Box.System.People.Unlock(t.o.Box.Technician(), id)
+	return struct{}{}, t.o.Box.System.People.Unlock(t.o.Box.Matters.Technician(), id)
 }
 
 func (t tools) setupCode(*call) (any, error) {
-	if !t.o.Box.SetupNeeded() {
+	if !t.o.Box.Ledger.SetupNeeded() {
 		return nil, &Problem{Text: domain.Text{ZH: "首次设置已经完成", EN: "the first set-up is done already"}}
 	}
 	return t.o.Box.SetupCode(), nil
@@ -405,8 +405,8 @@ type Archives struct {
 type Gone struct{ Names []string }
 
 func (t tools) archives(*call) (any, error) {
-	known, err := t.o.Box.Archives()
-	return Archives{Box: t.o.Box.Origin(), Known: known}, err
+	known, err := t.o.Box.Custody.Archives()
+	return Archives{Box: t.o.Box.Ledger.Origin(), Known: known}, err
 }
 
 func (t tools) archivesGone(c *call) (any, error) {
@@ -414,7 +414,7 @@ func (t tools) archivesGone(c *call) (any, error) {
 	if _, err := c.read(&in); err != nil {
 		return nil, err
 	}
-	return struct{}{}, t.o.Box.NoteArchivesGone(in.Names)
+	return struct{}{}, t.o.Box.Custody.NoteArchivesGone(in.Names)
 }
 
 func (t tools) nightly(*call) (any, error) { return t.inBoth(t.o.Box.System.Upkeep.Nightly("zh")), nil }

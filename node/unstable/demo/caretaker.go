@@ -46,7 +46,7 @@ func (c Caretaker) Run(ctx context.Context, failed func(error)) {
 
 // backUp makes an archive as "backup create" does from a timer. A demo has no drive, and would warn of that.
 func (c Caretaker) backUp(ctx context.Context) error {
-	last, err := assembly.Of(c.Box).LastBackup()
+	last, err := assembly.Of(c.Box).Custody.LastBackup()
 	if err != nil || time.Since(time.UnixMilli(last)) < backupEvery {
 		return err
 	}
@@ -64,7 +64,7 @@ func (c Caretaker) backUp(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	old := backup.Surplus(all, assembly.Of(c.Box).Origin(), backupsKept, filepath.Base(path))
+	old := backup.Surplus(all, assembly.Of(c.Box).Ledger.Origin(), backupsKept, filepath.Base(path))
 	if err := backup.Remove(old); err != nil {
 		return err
 	}
@@ -72,7 +72,7 @@ func (c Caretaker) backUp(ctx context.Context) error {
 	for _, f := range old {
 		gone = append(gone, filepath.Base(f.Path))
 	}
-	return assembly.Of(c.Box).NoteArchivesGone(gone)
+	return assembly.Of(c.Box).Custody.NoteArchivesGone(gone)
 }
 
 // NewSheet gives the box the key that opens its archives, unless it has one. A seeded box has none.

@@ -122,7 +122,7 @@ func tricklesForAnHour(t *testing.T, r *Reporter, clock *pastClock) {
 }
 
 func proposesFittingUnits(t *testing.T, s *seeder) {
-	if err := assembly.Of(s.box).Added.Jobs.RunNow(t.Context(), "proposals.learn"); err != nil {
+	if err := assembly.Of(s.box).Ledger.Added.Jobs.RunNow(t.Context(), "proposals.learn"); err != nil {
 		t.Fatal(err)
 	}
 	village := s.villages[5].Code

@@ -46,7 +46,7 @@ func (s *seeder) floodWatch() {
 	s.at(s.end-2*day, func() {
 		made := s.asAdmin("createSystem", nil, object{"name": gaugeSystem, "may": []any{"alarms"}, "until": s.date(360), "pace": 6000})
 		// It sends nothing while the box is off.
-		s.keep(assembly.Of(s.box).ID.SetExtra(map[string]string{"simulated_system": fmt.Sprint(made["id"])}))
+		s.keep(assembly.Of(s.box).Ledger.ID.SetExtra(map[string]string{"simulated_system": fmt.Sprint(made["id"])}))
 		for at := s.end - 2*day; at <= s.end; at += 2 * hour {
 			s.at(at, func() { s.measure(fmt.Sprint(made["key"])) })
 		}

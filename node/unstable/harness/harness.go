@@ -40,19 +40,19 @@ func Organisations(box *service.Box) []api.Organisation {
 }
 
 // RecordCount returns how many records the store holds.
-func RecordCount(box *service.Box) int64 { return assembly.Of(box).Figures().Records }
+func RecordCount(box *service.Box) int64 { return assembly.Of(box).Ledger.Figures().Records }
 
 // RunDue brings the indexes up to date and does now what has become due: it gives cards and begins erasures.
 func RunDue(ctx context.Context, box *service.Box) error {
 	inside := assembly.Of(box)
-	return errors.Join(inside.RenewLists(ctx), inside.Supervise(ctx), inside.Settled(ctx))
+	return errors.Join(inside.Lookup.RenewLists(ctx), inside.Matters.Supervise(ctx), inside.Ledger.Sync(ctx))
 }
 
 // DestroyErased waits for the job that destroys erased text, and reports whether none is left.
 func DestroyErased(ctx context.Context, box *service.Box) (bool, error) {
 	inside := assembly.Of(box)
-	err := inside.Added.Jobs.RunNow(ctx, "erasing.destroy")
-	return len(inside.ErasingCheck()) == 0, err
+	err := inside.Ledger.Added.Jobs.RunNow(ctx, "erasing.destroy")
+	return len(inside.Matters.ErasingCheck()) == 0, err
 }
 
 // EachRecord visits the records of a stopped box. It fails if one of them still waits for its place in the county's order.

@@ -49,7 +49,7 @@ func (o *office) call() *domain.Record { return o.MustCreate("duty", "event", "r
 
 func (o *office) ticket(fields values) *domain.Record {
 	o.T.Helper()
-	r, err := o.TakeIn(o.BoxCallerFor(fixture.Fengqiao), fields)
+	r, err := o.TakeIn(o.Ledger.SystemCaller(fixture.Fengqiao), fields)
 	if err != nil {
 		o.T.Fatal(err)
 	}
@@ -103,7 +103,7 @@ func (o *office) expectReaders(r *domain.Record, want ...string) {
 	}
 	o.index()
 	for who, c := range o.People {
-		finds := domain.ScopeOf(o.Policy.Load(), c.Subject, domain.SightSummary).Holds(o.indexed[r.ID.String()])
+		finds := domain.ScopeOf(o.Ledger.Policy.Load(), c.Subject, domain.SightSummary).Holds(o.indexed[r.ID.String()])
 		if finds != slices.Contains(want, who) {
 			o.T.Errorf("%s finds the %s: %v", who, r.Definition.ID, finds)
 		}
@@ -113,7 +113,7 @@ func (o *office) expectReaders(r *domain.Record, want ...string) {
 
 func (o *office) expectOnPage(who string, r *domain.Record, want bool, words ...string) {
 	o.T.Helper()
-	_, page, err := o.Viewer(o.People[who]).Conversation(r.ID)
+	_, page, err := o.Views.For(o.People[who]).Conversation(r.ID)
 	text, failed := json.Marshal(page)
 	if err = errors.Join(err, failed); err != nil {
 		o.T.Fatalf("%s opens the %s: %v", who, r.Definition.ID, err)
@@ -210,7 +210,7 @@ func TestTheDuplicateOfAnErasedAccusationStaysClosedAndCanBeErased(t *testing.T)
 	o.merge(second, first)
 	o.accuse(first, o.UserID("mayor"))
 	erased := o.EraseNow(o.step("duty", first, "file_only", nil, nil))
-	if left, err := o.CopiesOutside(erased); err != nil || !strings.Contains(fmt.Sprint(left), second.Number) {
+	if left, err := o.Matters.CopiesOutside(erased); err != nil || !strings.Contains(fmt.Sprint(left), second.Number) {
 		t.Errorf("the erasure names %v, %v", left, err)
 	}
 	o.Take("duty", o.MustRecord(second.ID), "unmerge_from", matter.Input{Note: "一并清除"})
@@ -229,7 +229,7 @@ func TestADuplicateThatNamesNoAccusedOutlastsItsReader(t *testing.T) {
 	o.amend("duty", first, values{"restricted": "informer", "accused": []string{fixture.Village},
 		"assigned": []string{o.UserID("duty"), o.UserID("leader"), o.UserID("mayor"), o.UserID("deputy")}})
 	addition := matter.Input{Note: "测试deputy也有份"}
-	if _, err := o.Step(t.Context(), o.BoxCallerFor(fixture.Fengqiao), duplicate.ID, records.StepSignal, "", addition); err != nil {
+	if _, err := o.Step(t.Context(), o.Ledger.SystemCaller(fixture.Fengqiao), duplicate.ID, records.StepSignal, "", addition); err != nil {
 		t.Fatal(err)
 	}
 	o.merge(duplicate, first)
@@ -292,7 +292,7 @@ func TestAResponseLosesOnlyWhatItTookFromItsEvent(t *testing.T) {
 	o.expectOnPage("cadre", response, true, "沿岸搜寻", "后山水库")
 	o.expectOnPage("duty", response, true, "修路款的事", "原事项已限制知悉")
 
-	left, err := o.CopiesOutside(o.EraseNow(o.step("duty", event, "file_only", nil, nil)))
+	left, err := o.Matters.CopiesOutside(o.EraseNow(o.step("duty", event, "file_only", nil, nil)))
 	if o.expectOnPage("duty", response, false, "修路款的事"); err != nil || !strings.Contains(fmt.Sprint(left), response.Number) {
 		t.Errorf("the erasure names %v, %v", left, err)
 	}
@@ -303,7 +303,7 @@ func TestATypicalCaseIsAuditedAndFollowsItsOriginal(t *testing.T) {
 	source := o.call()
 	original := o.step("mediator", o.convert(source, "to_mediation"), "withdraw", nil, values{"reason": "settled"})
 	apptest.Call[values](o.Box, "mayor", "draftExample", "id="+original.ID.String(), nil)
-	trace, err := o.Storage.Audit.Read(audit.Filter{Actor: o.UserID("mayor"), Object: original.ID.String(), Soon: true})
+	trace, err := o.Ledger.Storage.Audit.Read(audit.Filter{Actor: o.UserID("mayor"), Object: original.ID.String(), Soon: true})
 	if err != nil || len(trace) != 1 {
 		t.Errorf("the audit log has %v, %v", trace, err)
 	}
@@ -323,7 +323,7 @@ func TestTheAccusedDoesNotReadAnAdditionThatWasKeptApart(t *testing.T) {
 	o := newOffice(t)
 	r := o.ticket(report())
 	addition := intake.Addition{Key: "1", Step: intake.StepToldMore, Texts: []string{"他家还有家暴，孩子被打"}}
-	apart, err := intake.Of(o.Matters).Add(t.Context(), o.BoxCallerFor(fixture.Fengqiao), r, addition)
+	apart, err := intake.Of(o.Matters).Add(t.Context(), o.Ledger.SystemCaller(fixture.Fengqiao), r, addition)
 	if err != nil || apart.ID == r.ID {
 		t.Fatalf("the addition was not kept apart: %v", err)
 	}

@@ -15,7 +15,7 @@ func TestAnExportLeavesOutTheWholeComplaintAndItsCopies(t *testing.T) {
 	o.NewEvent("duty", "路灯不亮")
 	source, duplicate := o.ticket(report()), o.call()
 	addition := intake.Addition{Key: "1", Step: intake.StepToldMore, Texts: []string{"他家还有家暴，孩子被打"}}
-	if _, err := intake.Of(o.Matters).Add(t.Context(), o.BoxCallerFor(fixture.Fengqiao), source, addition); err != nil {
+	if _, err := intake.Of(o.Matters).Add(t.Context(), o.Ledger.SystemCaller(fixture.Fengqiao), source, addition); err != nil {
 		t.Fatal(err)
 	}
 	response := o.MustCreate("duty", "incident", "activate", values{"title": "寻找" + name, "plan": "general", "level": "3",

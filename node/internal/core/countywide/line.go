@@ -126,7 +126,7 @@ var notArrived = Problem{ZH: "还没有从县中心取到，线路通后自动�
 func (s *Setting) tend(ctx context.Context) error {
 	own := s.of.box.Organisation()
 	o, known, err := s.offer()
-	if err != nil || !known || !s.of.box.Sits(own) { // A box that is still reading the county's order keeps what it has.
+	if err != nil || !known || !s.of.box.HoldsSeat(own) { // A box that is still reading the county's order keeps what it has.
 		return err
 	}
 	if s.of.atCounty() {
@@ -227,6 +227,6 @@ func (s *Setting) take(ctx context.Context, h held) error {
 	if err := s.hold(&h); err != nil {
 		return err
 	}
-	return s.of.box.Note(audit.Entry{Action: "county_setting_taken", Object: s.def.Name, Result: "ok", Role: domain.RoleBox,
+	return s.of.box.AuditSystem(audit.Entry{Action: "county_setting_taken", Object: s.def.Name, Result: "ok", Role: domain.RoleBox,
 		Organisation: own})
 }

@@ -34,16 +34,16 @@ type Archive struct {
 
 // NoteArchive remembers that a whole archive was made, which may hold what is erased later.
 func (b *Custody) NoteArchive(name string) error {
-	now, _ := b.Clock.Now()
+	now, _ := b.Ledger.Clock.Now()
 	return errors.Join(
 		b.putTime(archivePrefix+name, now),
-		b.NoteFor(envelope.RecordID{}, audit.Entry{Action: "backup", Object: name, Result: "ok"}),
+		b.Ledger.AuditUser(envelope.RecordID{}, audit.Entry{Action: "backup", Object: name, Result: "ok"}),
 	)
 }
 
 // NoteBackup is NoteArchive for one that counts as the box's last backup.
 func (b *Custody) NoteBackup(name string) error {
-	now, _ := b.Clock.Now()
+	now, _ := b.Ledger.Clock.Now()
 	return errors.Join(b.NoteArchive(name), b.putTime(keyBackup, now))
 }
 
@@ -56,25 +56,27 @@ func (b *Custody) NoteCopyElsewhere(made int64) error {
 }
 
 func (b *Custody) putTime(key string, at int64) error {
-	return b.KV.Put(records.BucketBox, []byte(key), binary.BigEndian.AppendUint64(nil, uint64(at)), time.Time{})
+	return b.Ledger.KV.Put(records.BucketBox, []byte(key), binary.BigEndian.AppendUint64(nil, uint64(at)), time.Time{})
 }
 
 // JournalEnd returns the newest operation of a box. A snapshot that is taken afterwards contains it.
 func (b *Custody) JournalEnd() envelope.OpID {
-	incarnation, seq := b.Said()
-	return envelope.OpID{Origin: b.ID.Origin(), Incarnation: incarnation, Seq: seq}
+	incarnation, seq := b.Ledger.LastWrite()
+	return envelope.OpID{Origin: b.Ledger.ID.Origin(), Incarnation: incarnation, Seq: seq}
 }
 
 // BeginBackup is called before the snapshot of a backup is taken. Call complete once the
 // archive is whole: it records which of the box's operations the archive contains.
 func (b *Custody) BeginBackup() (complete func() error) {
 	end := domain.OpText(b.JournalEnd())
-	return func() error { return b.KV.Put(records.BucketBox, []byte(keyBackupEnd), []byte(end), time.Time{}) }
+	return func() error {
+		return b.Ledger.KV.Put(records.BucketBox, []byte(keyBackupEnd), []byte(end), time.Time{})
+	}
 }
 
 // InBackup reports whether the newest archive is known to contain an operation of this box.
 func (b *Custody) InBackup(op envelope.OpID) (bool, error) {
-	text, _, err := b.KV.Get(records.BucketBox, []byte(keyBackupEnd))
+	text, _, err := b.Ledger.KV.Get(records.BucketBox, []byte(keyBackupEnd))
 	end, known := domain.ParseOpText(string(text))
 	return known && end.Origin == op.Origin && op.Compare(end) <= 0, err
 }
@@ -82,7 +84,7 @@ func (b *Custody) InBackup(op envelope.OpID) (bool, error) {
 // Archives lists the backups that are not known to be destroyed. A box that
 // lost local.db, or was restored, knows only those made since.
 func (b *Custody) Archives() ([]Archive, error) {
-	rows, err := b.KV.Scan(records.BucketBox, []byte(archivePrefix), maxArchives)
+	rows, err := b.Ledger.KV.Scan(records.BucketBox, []byte(archivePrefix), maxArchives)
 	out := make([]Archive, 0, len(rows))
 	for _, r := range rows {
 		if len(r.Value) == 8 {
@@ -96,13 +98,13 @@ func (b *Custody) Archives() ([]Archive, error) {
 // that the box does not know is ErrNotFound, and none is forgotten then.
 func (b *Custody) NoteArchivesGone(names []string) error {
 	for _, name := range names {
-		if _, known, err := b.KV.Get(records.BucketBox, []byte(archivePrefix+name)); err != nil || !known {
+		if _, known, err := b.Ledger.KV.Get(records.BucketBox, []byte(archivePrefix+name)); err != nil || !known {
 			return errors.Join(err, errs.ErrNotFound)
 		}
 	}
 	for _, name := range names {
-		err := b.NoteFor(envelope.RecordID{}, audit.Entry{Action: "backup_gone", Object: name, Result: "ok"})
-		if err := errors.Join(err, b.KV.Delete(records.BucketBox, []byte(archivePrefix+name))); err != nil {
+		err := b.Ledger.AuditUser(envelope.RecordID{}, audit.Entry{Action: "backup_gone", Object: name, Result: "ok"})
+		if err := errors.Join(err, b.Ledger.KV.Delete(records.BucketBox, []byte(archivePrefix+name))); err != nil {
 			return err
 		}
 	}
@@ -112,7 +114,7 @@ func (b *Custody) NoteArchivesGone(names []string) error {
 // LastBackup is when the newest archive that counts was made, in Unix milliseconds; 0 when none was, or the box was
 // restored since. One that the box keeps on its own disk for want of a drive does not count.
 func (b *Custody) LastBackup() (int64, error) {
-	v, ok, err := b.KV.Get(records.BucketBox, []byte(keyBackup))
+	v, ok, err := b.Ledger.KV.Get(records.BucketBox, []byte(keyBackup))
 	if !ok || len(v) != 8 {
 		return 0, err
 	}

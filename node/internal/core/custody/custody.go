@@ -16,23 +16,24 @@ import (
 
 // Custody is the box's duty towards its tenants.
 type Custody struct {
-	*lookup.Lookup
+	Ledger *ledger.Ledger
+	Lookup *lookup.Lookup
 
 	Followed atomic.Uint32 // level whose kinds were adopted
 	Adopting sync.Mutex    // one after the other
 }
 
-// New wraps the lookup layer and registers the jobs that reindex and migrate records.
-func New(below *lookup.Lookup) *Custody {
-	b := &Custody{Lookup: below}
+// New registers the jobs that reindex and migrate records.
+func New(l *ledger.Ledger, find *lookup.Lookup) *Custody {
+	b := &Custody{Ledger: l, Lookup: find}
 	b.prepare()
 	return b
 }
 
 func (b *Custody) prepare() {
-	ledger.Signal(b.Lifecycle.Renamed) // what a crash left
+	ledger.Signal(b.Ledger.Lifecycle.Renamed) // what a crash left
 	rulesCame := make(chan struct{}, 1)
-	b.Added.Carried = append(b.Added.Carried, func(l *ledger.Load) {
+	b.Ledger.Added.Carried = append(b.Ledger.Added.Carried, func(l *ledger.Load) {
 		isRule := func(row store.Row) bool {
 			return row.Record.Definition.ID == records.KindCalendar || row.Record.Definition.ID == records.KindDefinition
 		}
@@ -40,8 +41,8 @@ func (b *Custody) prepare() {
 			ledger.Signal(rulesCame)
 		}
 	})
-	b.Added.Jobs.Add(
-		jobs.Job{Name: "organisations.reindex", InTrial: true, Every: renameEvery, Wake: b.Lifecycle.Renamed, Run: b.listRenamed},
+	b.Ledger.Added.Jobs.Add(
+		jobs.Job{Name: "organisations.reindex", InTrial: true, Every: renameEvery, Wake: b.Ledger.Lifecycle.Renamed, Run: b.listRenamed},
 		jobs.Job{Name: "records.migrate", InTrial: true, Every: newerEvery, Wake: rulesCame, Run: b.KeepNewer},
 	)
 }

@@ -22,22 +22,22 @@ const extraShared = "shared_with"
 
 // GrantOwed grants what the box owes.
 func (b *Custody) GrantOwed(ctx context.Context) (failed error) {
-	b.County.Debts.Paying.Lock()
-	defer b.County.Debts.Paying.Unlock()
-	if !b.County.Debts.Looked {
-		incarnation, last := b.Said()
+	b.Ledger.County.Debts.Paying.Lock()
+	defer b.Ledger.County.Debts.Paying.Unlock()
+	if !b.Ledger.County.Debts.Looked {
+		incarnation, last := b.Ledger.LastWrite()
 		if err := b.findDebts(ctx); err != nil {
 			return err
 		}
-		b.County.Debts.Looked = true
+		b.Ledger.County.Debts.Looked = true
 		defer func() {
-			if failed == nil && len(b.County.Debts.List()) == 0 {
-				failed = b.ID.SetExtra(map[string]string{extraGranted: ledger.AnsweredText(incarnation, last)})
+			if failed == nil && len(b.Ledger.County.Debts.List()) == 0 {
+				failed = b.Ledger.ID.SetExtra(map[string]string{extraGranted: ledger.AnsweredText(incarnation, last)})
 			}
 		}()
 	}
 	failed = b.shareWithNewcomers(ctx)
-	for _, x := range b.County.Debts.List() {
+	for _, x := range b.Ledger.County.Debts.List() {
 		failed = errors.Join(failed, b.pay(ctx, x))
 	}
 	return failed
@@ -47,10 +47,10 @@ func (b *Custody) GrantOwed(ctx context.Context) (failed error) {
 // since it was shared. Who has said no key yet gets it then; who leaves and comes
 // back is new again.
 func (b *Custody) shareWithNewcomers(ctx context.Context) (failed error) {
-	p, before := b.Policy.Load(), b.ID.Extra(extraShared)
+	p, before := b.Ledger.Policy.Load(), b.Ledger.ID.Extra(extraShared)
 	members := slices.DeleteFunc(p.MemberTenants(), func(tenant string) bool {
 		_, said := p.Members.Grantee(tenant)
-		return tenant == b.Organisation() || !said
+		return tenant == b.Ledger.Organisation() || !said
 	})
 	met := slices.DeleteFunc(strings.Split(before, ","), func(tenant string) bool { return !slices.Contains(members, tenant) })
 	for _, tenant := range members {
@@ -63,7 +63,7 @@ func (b *Custody) shareWithNewcomers(ctx context.Context) (failed error) {
 		met = append(met, tenant)
 	}
 	if now := strings.Join(met, ","); now != before {
-		failed = errors.Join(failed, b.ID.SetExtra(map[string]string{extraShared: now}))
+		failed = errors.Join(failed, b.Ledger.ID.SetExtra(map[string]string{extraShared: now}))
 	}
 	return failed
 }
@@ -73,7 +73,7 @@ func (b *Custody) shareWith(ctx context.Context, p *policy.Policy, tenant string
 		if len(def.Shared) == 0 {
 			continue
 		}
-		rows := b.Sweep(false, records.KeyOf("c", b.Organisation(), def.ID))
+		rows := b.Lookup.MergeIndexes(false, records.KeyOf("c", b.Ledger.Organisation(), def.ID))
 		for {
 			hit, more, err := rows.Next()
 			if err == nil && more { // what is not shared, or not yet, is left out there
@@ -92,8 +92,8 @@ func (b *Custody) shareWith(ctx context.Context, p *policy.Policy, tenant string
 
 // findDebts looks through what the box said since it last did so.
 func (b *Custody) findDebts(ctx context.Context) error {
-	from := ledger.AnsweredUpTo(b.ID.Extra(extraGranted))
-	incarnation, last := b.Said()
+	from := ledger.AnsweredUpTo(b.Ledger.ID.Extra(extraGranted))
+	incarnation, last := b.Ledger.LastWrite()
 	if from.Incarnation == incarnation && from.Seq >= last {
 		return nil
 	}
@@ -108,12 +108,12 @@ func (b *Custody) findDebts(ctx context.Context) error {
 		return err
 	}
 	for _, id := range alone.records {
-		r, err := b.Record(id)
+		r, err := b.Ledger.Record(id)
 		if err != nil {
 			return err
 		}
 		for _, tenant := range b.othersOn(r) {
-			b.County.Debts.Add(ledger.Debt{Record: id, Tenant: tenant})
+			b.Ledger.County.Debts.Add(ledger.Debt{Record: id, Tenant: tenant})
 		}
 	}
 	return nil
@@ -122,11 +122,11 @@ func (b *Custody) findDebts(ctx context.Context) error {
 // eachAnswered visits what the box said behind an operation, at least.
 func (b *Custody) eachAnswered(incarnation uint32, last uint64, from envelope.Head, visit func(envelope.Replayed) error) error {
 	if from.Incarnation == incarnation {
-		return b.Opts.Journals.Between(b.JournalFiles(), incarnation, from.Seq+1, last, visit)
+		return b.Ledger.Opts.Journals.Between(b.Ledger.JournalFiles(), incarnation, from.Seq+1, last, visit)
 	}
-	b.Storage.Segments.Lock() // segments stay where they are
-	defer b.Storage.Segments.Unlock()
-	return b.EachAnsweredUpTo(incarnation, last, visit)
+	b.Ledger.Storage.Segments.Lock() // segments stay where they are
+	defer b.Ledger.Storage.Segments.Unlock()
+	return b.Ledger.EachAnsweredUpTo(incarnation, last, visit)
 }
 
 // ownKeys are the content keys that this box drew and gave to no other tenant,
@@ -145,11 +145,11 @@ func (k ownKeys) follow(frames [][]byte) error {
 		if err != nil {
 			return err
 		}
-		if f.Reader != k.box.Organisation() {
+		if f.Reader != k.box.Ledger.Organisation() {
 			given = append(given, f.Key)
 			continue
 		}
-		r, err := k.box.Record(f.Record)
+		r, err := k.box.Ledger.Record(f.Record)
 		if err != nil && !errors.Is(err, errs.ErrNotFound) {
 			return err
 		}
@@ -166,35 +166,35 @@ func (k ownKeys) follow(frames [][]byte) error {
 // othersOn are the other tenants that have a record from the first or by this
 // box's word, are offered it, or were told of it here. Who else hands one on gives its keys too.
 func (b *Custody) othersOn(r *domain.Record) (tenants []string) {
-	if r.Offer != nil && r.Offer.Op.Origin == b.ID.Origin() && r.Offer.To != b.Organisation() {
+	if r.Offer != nil && r.Offer.Op.Origin == b.Ledger.ID.Origin() && r.Offer.To != b.Ledger.Organisation() {
 		tenants = append(tenants, r.Offer.To)
 	}
 	mine := true
 	for _, e := range r.Steps {
 		switch e.Effect {
 		case domain.OfferTo:
-			mine = e.Op.Origin == b.ID.Origin()
+			mine = e.Op.Origin == b.Ledger.ID.Origin()
 		case domain.Recall: // see grantContent
 			mine = false
 		}
 	}
-	if mine && r.Custodian != b.Organisation() {
+	if mine && r.Custodian != b.Ledger.Organisation() {
 		tenants = append(tenants, r.Custodian)
 	}
 	told := *r
-	told.Copies = slices.DeleteFunc(slices.Clone(r.Copies), func(c domain.Copy) bool { return c.Op.Origin != b.ID.Origin() })
-	if !b.Sits(r.Custodian) { // whose turn it is, and who helps, its seat says
+	told.Copies = slices.DeleteFunc(slices.Clone(r.Copies), func(c domain.Copy) bool { return c.Op.Origin != b.Ledger.ID.Origin() })
+	if !b.Ledger.HoldsSeat(r.Custodian) { // whose turn it is, and who helps, its seat says
 		told.Holder, told.Assists, told.Open = "", nil, nil
 	}
-	return append(tenants, policy.NotifiedTenants(b.Policy.Load(), &told)...)
+	return append(tenants, policy.NotifiedTenants(b.Ledger.Policy.Load(), &told)...)
 }
 
 // pay grants a tenant the content of a record, unless it is no longer its
 // matter. A debt to a tenant that has said no key stays.
 func (b *Custody) pay(ctx context.Context, x ledger.Debt) error {
 	paid := true
-	b.County.Debts.Settle(x) // This comes first, so that a debt which arises again meanwhile is kept.
-	err := b.Do(ctx, func(t *ledger.Turn) error {
+	b.Ledger.County.Debts.Settle(x) // This comes first, so that a debt which arises again meanwhile is kept.
+	err := b.Ledger.Do(ctx, func(t *ledger.Turn) error {
 		r, err := t.Record(x.Record)
 		if errors.Is(err, errs.ErrNotFound) {
 			return nil
@@ -209,7 +209,7 @@ func (b *Custody) pay(ctx context.Context, x ledger.Debt) error {
 		return t.GrantContent(r, x.Tenant)
 	})
 	if err != nil || !paid {
-		b.County.Debts.Add(x)
+		b.Ledger.County.Debts.Add(x)
 	}
 	return err
 }

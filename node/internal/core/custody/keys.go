@@ -37,11 +37,11 @@ func escrowData(organisation string, code uint32) []byte {
 // SayEscrow gives the county the keys of this box's organisation, once for
 // each code that it prints.
 func (b *Custody) SayEscrow(ctx context.Context) error {
-	log, m, own := b.County.Log.Load(), b.Policy.Load().Members, b.Organisation()
-	if log == nil || m == nil || m.Code.Version == 0 || !b.Sits(own) || b.Escrowed() {
+	log, m, own := b.Ledger.County.Log.Load(), b.Ledger.Policy.Load().Members, b.Ledger.Organisation()
+	if log == nil || m == nil || m.Code.Version == 0 || !b.Ledger.HoldsSeat(own) || b.Escrowed() {
 		return nil
 	}
-	keys, newest, err := b.ID.Escrow(own)
+	keys, newest, err := b.Ledger.ID.Escrow(own)
 	if err != nil || newest == 0 {
 		return err
 	}
@@ -60,16 +60,16 @@ func (b *Custody) SayEscrow(ctx context.Context) error {
 // Inherit makes a box that was never set up that of an organisation whose own
 // is dead; code is the recovery code's key.
 func (b *Custody) Inherit(e *envelope.Escrow, code *ecdh.PrivateKey) error {
-	if b.Organisation() == "" && !b.SetupNeeded() {
+	if b.Ledger.Organisation() == "" && !b.Ledger.SetupNeeded() {
 		return errs.ErrState
 	}
-	return openEscrow(e, code, b.ID.Inherit)
+	return openEscrow(e, code, b.Ledger.ID.Inherit)
 }
 
 // Host lets the people of an organisation sign in here while their own box is
 // dead. What was sealed for them opens when the store is made anew.
 func (b *Custody) Host(e *envelope.Escrow, code *ecdh.PrivateKey) error {
-	return openEscrow(e, code, b.ID.Host)
+	return openEscrow(e, code, b.Ledger.ID.Host)
 }
 
 // Opens tells whether a code opens the keys of an organisation.
@@ -91,8 +91,8 @@ func openEscrow(e *envelope.Escrow, code *ecdh.PrivateKey, take func(organisatio
 // Escrowed reports whether the county has the keys of this box's organisation
 // for the newest recovery code.
 func (b *Custody) Escrowed() bool {
-	m, own := b.Policy.Load().Members, b.Organisation()
-	_, newest, err := b.ID.Escrow(own)
+	m, own := b.Ledger.Policy.Load().Members, b.Ledger.Organisation()
+	_, newest, err := b.Ledger.ID.Escrow(own)
 	return err == nil && m != nil && m.Code.Version > 0 && slices.ContainsFunc(m.Escrows, func(e policy.Escrowed) bool {
 		return e.Organisation == own && e.Code == m.Code.Version && e.Keys >= newest
 	})
@@ -111,9 +111,9 @@ func (b *Custody) RenewKeys() error {
 		return nil
 	}
 	// Seats move in the writer's goroutine, so deciding again there excludes a seat that is just leaving.
-	return b.Between(context.Background(), func(*ledger.Writer) error {
+	return b.Ledger.Between(context.Background(), func(*ledger.Writer) error {
 		if version, notes, due := b.renewal(); due {
-			return b.ID.Renew(version, notes)
+			return b.Ledger.ID.Renew(version, notes)
 		}
 		return nil
 	})
@@ -121,14 +121,14 @@ func (b *Custody) RenewKeys() error {
 
 // renewal returns the version that the box's own keys must move to, and what to note with it.
 func (b *Custody) renewal() (version uint32, notes map[string]string, due bool) {
-	p, own := b.Policy.Load(), b.Organisation()
-	mine, ok := b.ID.Keys(own)
-	if !ok || p.Members == nil || !b.Sits(own) {
+	p, own := b.Ledger.Policy.Load(), b.Ledger.Organisation()
+	mine, ok := b.Ledger.ID.Keys(own)
+	if !ok || p.Members == nil || !b.Ledger.HoldsSeat(own) {
 		return 0, nil, false
 	}
 	version = mine.Version
 	if said, known := p.Members.SealKey(own); known && said.Version > mine.Version {
-		again, ok := b.ID.KeysVersion(own, said.Version)
+		again, ok := b.Ledger.ID.KeysVersion(own, said.Version)
 		if ok && bytes.Equal(again.Private.PublicKey().Bytes(), said.Public[1:]) {
 			return said.Version, nil, true
 		}
@@ -137,7 +137,7 @@ func (b *Custody) renewal() (version uint32, notes map[string]string, due bool) 
 	if version == mine.Version && !b.backFromLoan(p.Seat(own).Term) {
 		return 0, nil, false
 	}
-	incarnation, last := b.Said()
+	incarnation, last := b.Ledger.LastWrite()
 	return version + 1, map[string]string{
 		extraRenewed:      strconv.FormatUint(p.Seat(own).Term, 10),
 		ledger.ExtraSince: ledger.AnsweredText(incarnation, last),
@@ -147,22 +147,22 @@ func (b *Custody) renewal() (version uint32, notes map[string]string, due bool) 
 // backFromLoan reports whether the keys were lent under a term before this one
 // and not renewed since. The loan is noted before the seat is seen to leave.
 func (b *Custody) backFromLoan(term uint64) bool {
-	lent := b.KeyTerm(ledger.ExtraLent)
-	return b.KeyTerm(extraRenewed) < lent && lent < term
+	lent := b.Ledger.KeyTerm(ledger.ExtraLent)
+	return b.Ledger.KeyTerm(extraRenewed) < lent && lent < term
 }
 
 // LeaveGuests ends what the box did for tenants whose seat has left it: their
 // people sign in at home again, and their keys are given up.
 func (b *Custody) LeaveGuests(ctx context.Context) (failed error) {
-	p := b.Policy.Load()
-	for _, tenant := range b.ID.Guests() {
+	p := b.Ledger.Policy.Load()
+	for _, tenant := range b.Ledger.ID.Guests() {
 		seat := p.Seat(tenant)
-		term, noted := b.ID.Hosted(tenant)
+		term, noted := b.Ledger.ID.Hosted(tenant)
 		switch {
 		case p.Members == nil || seat.Origin.IsZero():
-		case seat.Origin == b.ID.Origin():
+		case seat.Origin == b.Ledger.ID.Origin():
 			if term != seat.Term {
-				failed = errors.Join(failed, b.ID.HostedUnder(tenant, seat.Term))
+				failed = errors.Join(failed, b.Ledger.ID.HostedUnder(tenant, seat.Term))
 			}
 		case noted && (term == 0 || seat.Term <= term), !noted && !b.upToDate():
 			// the seat is still to come, or the box reads how it came
@@ -175,7 +175,7 @@ func (b *Custody) LeaveGuests(ctx context.Context) (failed error) {
 
 // upToDate reports whether the box has all that the county agreed on.
 func (b *Custody) upToDate() bool {
-	line, joined := b.AskCounty()
+	line, joined := b.Ledger.LinkStatus()
 	return joined && line.CutOff.IsZero() && !line.Halted && line.In == 0
 }
 
@@ -183,31 +183,31 @@ func (b *Custody) leave(ctx context.Context, tenant string, term uint64) error {
 	if err := b.keepTaken(ctx, tenant); err != nil {
 		return err
 	}
-	for id, acc := range b.Policy.Load().Accounts {
+	for id, acc := range b.Ledger.Policy.Load().Accounts {
 		if acc.Tenant != tenant {
 			continue
 		}
-		if err := b.Added.Left(id); err != nil {
+		if err := b.Ledger.Added.Left(id); err != nil {
 			return err
 		}
 	}
-	return b.ID.GiveUp(tenant, term)
+	return b.Ledger.ID.GiveUp(tenant, term)
 }
 
 // keepTaken seals for the box's own tenant what it took over from a tenant that
 // it stood in for, as far as only the keys of that one open it.
 func (b *Custody) keepTaken(ctx context.Context, tenant string) error {
-	if err := b.Listed(); err != nil {
+	if err := b.Ledger.Refresh(); err != nil {
 		return err
 	}
-	p, own := b.Policy.Load(), b.Organisation()
+	p, own := b.Ledger.Policy.Load(), b.Ledger.Organisation()
 	for _, def := range p.Kinds() {
-		hits, err := b.Store.Scan(records.KeyOf("c", own, def.ID), nil, false, math.MaxInt32)
+		hits, err := b.Ledger.Store.Scan(records.KeyOf("c", own, def.ID), nil, false, math.MaxInt32)
 		if err != nil {
 			return err
 		}
 		for _, h := range hits {
-			r, err := b.Record(h.ID)
+			r, err := b.Ledger.Record(h.ID)
 			if err != nil {
 				return err
 			}
@@ -217,7 +217,7 @@ func (b *Custody) keepTaken(ctx context.Context, tenant string) error {
 				kept, err = b.keptThen(r, handed)
 			}
 			if !kept && err == nil {
-				err = b.Do(ctx, func(t *ledger.Turn) error { return t.GrantContent(r, own) })
+				err = b.Ledger.Do(ctx, func(t *ledger.Turn) error { return t.GrantContent(r, own) })
 			}
 			if err != nil {
 				return err
@@ -231,7 +231,7 @@ func (b *Custody) keepTaken(ctx context.Context, tenant string) error {
 // the box's own while this box stood in, zero where none did.
 func (b *Custody) handedHere(p *policy.Policy, r *domain.Record, tenant string) (op envelope.OpID) {
 	for _, e := range r.Steps {
-		if !r.Erased && e.Effect == domain.OfferTo && e.Op.Origin == b.ID.Origin() && p.TenantOf(e.Actor.Organisation) == tenant {
+		if !r.Erased && e.Effect == domain.OfferTo && e.Op.Origin == b.Ledger.ID.Origin() && p.TenantOf(e.Actor.Organisation) == tenant {
 			op = e.Op
 		}
 	}
@@ -241,11 +241,11 @@ func (b *Custody) handedHere(p *policy.Policy, r *domain.Record, tenant string) 
 // keptThen reports whether the content was sealed for the box's own tenant when
 // the record was offered, which an earlier release did not do, or since.
 func (b *Custody) keptThen(r *domain.Record, offer envelope.OpID) (kept bool, err error) {
-	own := b.Organisation()
+	own := b.Ledger.Organisation()
 	if slices.ContainsFunc(r.Appended, func(e domain.Entry) bool { return e.Effect == domain.GrantContent && e.Target == own }) {
 		return true, nil
 	}
-	err = b.Opts.Journals.Between(b.JournalFiles(), offer.Incarnation, offer.Seq, offer.Seq, func(g envelope.Replayed) error {
+	err = b.Ledger.Opts.Journals.Between(b.Ledger.JournalFiles(), offer.Incarnation, offer.Seq, offer.Seq, func(g envelope.Replayed) error {
 		for _, raw := range g.KeyFrames {
 			f, err := envelope.DecodeKeyFrame(raw)
 			if err != nil {
@@ -274,17 +274,17 @@ type Sealer struct {
 // SealerFor prepares sealing on a record. A new one has no existing yet, and
 // belongs to a tenant that may be another than the box's own.
 func (b *Custody) SealerFor(id envelope.RecordID, definition string, existing *domain.Record, tenant string) (*Sealer, error) {
-	s := &Sealer{box: b, record: id, definition: definition, writer: b.ID.Organisation()}
+	s := &Sealer{box: b, record: id, definition: definition, writer: b.Ledger.ID.Organisation()}
 	if existing == nil {
 		s.readers = b.readers(s.writer, tenant)
 		return s, nil
 	}
 	s.readers = b.readersOf(existing, s.writer)
-	for _, f := range b.SealedSince(existing) {
+	for _, f := range b.Ledger.SealedSince(existing) {
 		if f.Part > seal.Masked || s.keys[f.Part] != nil {
 			continue
 		}
-		c, err := b.ContentKey(id, f.Key)
+		c, err := b.Ledger.ContentKey(id, f.Key)
 		if ledger.Unreadable(err) {
 			continue // another's
 		}
@@ -301,7 +301,7 @@ func (b *Custody) SealerFor(id envelope.RecordID, definition string, existing *d
 // readersOf are those who must read what writer puts on a record beside
 // itself: its custodian, whom it is offered to, and whoever was told of it.
 func (b *Custody) readersOf(r *domain.Record, writer string) []policy.Grantee {
-	tenants := append([]string{r.Custodian}, policy.NotifiedTenants(b.Policy.Load(), r)...)
+	tenants := append([]string{r.Custodian}, policy.NotifiedTenants(b.Ledger.Policy.Load(), r)...)
 	if r.Offer != nil && !slices.Contains(tenants, r.Offer.To) {
 		tenants = append(tenants, r.Offer.To)
 	}
@@ -311,7 +311,7 @@ func (b *Custody) readersOf(r *domain.Record, writer string) []policy.Grantee {
 // readers are the tenants that others than writer read with.
 func (b *Custody) readers(writer string, tenants ...string) (readers []policy.Grantee) {
 	for _, tenant := range tenants {
-		if to, ok := b.Grantee(b.Policy.Load(), tenant); ok && tenant != writer {
+		if to, ok := b.Ledger.Grantee(b.Ledger.Policy.Load(), tenant); ok && tenant != writer {
 			readers = append(readers, to)
 		}
 	}
@@ -321,7 +321,7 @@ func (b *Custody) readers(writer string, tenants ...string) (readers []policy.Gr
 // SealKeys gives the public keys under which others seal for this box's
 // organisation: what it has to say to the county.
 func (b *Custody) SealKeys() []envelope.SealKey {
-	k, ok := b.ID.Keys(b.Organisation())
+	k, ok := b.Ledger.ID.Keys(b.Ledger.Organisation())
 	if !ok {
 		return nil
 	}
@@ -333,7 +333,7 @@ func (s *Sealer) Key(part uint8) (*seal.ContentKey, error) {
 	if s.keys[part] != nil {
 		return s.keys[part], nil
 	}
-	org, ok := s.box.ID.Keys(s.writer)
+	org, ok := s.box.Ledger.ID.Keys(s.writer)
 	if !ok {
 		return nil, errs.ErrNotSetUp
 	}
@@ -346,7 +346,7 @@ func (s *Sealer) Key(part uint8) (*seal.ContentKey, error) {
 		}
 		s.Frames = append(s.Frames, f)
 	}
-	s.box.Keys.Put(c)
+	s.box.Ledger.Keys.Put(c)
 	s.keys[part] = &c
 	return &c, nil
 }

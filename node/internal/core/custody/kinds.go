@@ -19,14 +19,14 @@ var ErrLevel error = &policy.CountyError{Code: "level", Text: domain.Text{ZH: "è
 	EN: "these rules are in force already, or this release does not know them; nothing was changed"}}
 
 func (b *Custody) KeepLevel(level uint16) error {
-	return b.ID.SetExtra(map[string]string{ledger.ExtraLevel: strconv.Itoa(int(level))})
+	return b.Ledger.ID.SetExtra(map[string]string{ledger.ExtraLevel: strconv.Itoa(int(level))})
 }
 
 // NeededLevel is what whoever reads the box's work has to know: the highest
 // level of the kinds that it goes by, and of what it said.
 func (b *Custody) NeededLevel() uint16 {
-	needed := b.Spoken()
-	for _, def := range b.Policy.Load().Definitions {
+	needed := b.Ledger.Spoken()
+	for _, def := range b.Ledger.Policy.Load().Definitions {
 		needed = max(needed, def.Level)
 	}
 	return needed
@@ -35,14 +35,14 @@ func (b *Custody) NeededLevel() uint16 {
 // AdoptsKinds: a box whose store is made anew does not know its county for a
 // while, and agrees on nothing alone meanwhile.
 func (b *Custody) AdoptsKinds() bool {
-	if b.Organisation() == "" {
+	if b.Ledger.Organisation() == "" {
 		return false
 	}
-	if !b.InCounty() {
+	if !b.Ledger.InCounty() {
 		return true
 	}
-	members := b.Policy.Load().Members
-	return members != nil && members.Seat(members.County).Origin == b.ID.Origin()
+	members := b.Ledger.Policy.Load().Members
+	return members != nil && members.Seat(members.County).Origin == b.Ledger.ID.Origin()
 }
 
 // What a release knows better about deadlines holds for matters that are there
@@ -73,29 +73,29 @@ var renewed = map[string]uint16{
 }
 
 func (b *Custody) KeepNewer(ctx context.Context) error {
-	if b.Organisation() == "" || b.Storage.Space.Take(0) != nil {
+	if b.Ledger.Organisation() == "" || b.Ledger.Storage.Space.Take(0) != nil {
 		return nil
 	}
-	return errors.Join(b.renewOpen(ctx), b.FollowDeadlines(ctx))
+	return errors.Join(b.renewOpen(ctx), b.Lookup.FollowDeadlines(ctx))
 }
 
 // renewOpen moves open matters of earlier versions, and closed ones that may
 // be opened again.
 func (b *Custody) renewOpen(ctx context.Context) (failed error) {
-	p, yield := b.Policy.Load(), PerBatch(b.Quiet)
+	p, yield := b.Ledger.Policy.Load(), PerBatch(b.Ledger.Yield)
 	for kind, level := range renewed {
 		now, _, ok := p.Kind(kind)
 		if !ok || now.Level < level {
 			continue
 		}
 		lists := [][]byte{records.KeyOf("ko", kind)}
-		for _, custodian := range p.SeatsOf(b.ID.Origin(), b.Organisation()) {
+		for _, custodian := range p.SeatsOf(b.Ledger.ID.Origin(), b.Ledger.Organisation()) {
 			if kind == records.KindPetition {
 				lists = append(lists, records.KeyOf("s", custodian, kind, "closed"))
 			}
 		}
 		for _, list := range lists {
-			failed = errors.Join(failed, b.EachBetween(list, 0, math.MaxInt64, func(r *domain.Record) error {
+			failed = errors.Join(failed, b.Ledger.EachBetween(list, 0, math.MaxInt64, func(r *domain.Record) error {
 				if r.Definition.Version >= now.Version || !b.renews(p, now, r) {
 					return ctx.Err()
 				}
@@ -113,7 +113,7 @@ func (b *Custody) renewOpen(ctx context.Context) (failed error) {
 // see restateAccusations; what people closed stays as it was.
 func (b *Custody) renews(p *policy.Policy, now *domain.Definition, r *domain.Record) bool {
 	old, known := p.Definition(r.Definition)
-	if !known || !b.Sits(r.Custodian) || r.Erased || r.Merged() || r.Refused ||
+	if !known || !b.Ledger.HoldsSeat(r.Custodian) || r.Erased || r.Merged() || r.Refused ||
 		domain.Accuses(old, r.Bare()) && !domain.AsksAccused(old) {
 		return false
 	}
@@ -124,11 +124,11 @@ func (b *Custody) renews(p *policy.Policy, now *domain.Definition, r *domain.Rec
 	if !records.IsOpen(old, r) {
 		return r.Text("close_reason") == "no_review" // somebody may have asked in time all the same
 	}
-	return b.Level() >= domain.LevelWords || policy.Unserved(now, r)
+	return b.Ledger.Level() >= domain.LevelWords || policy.Unserved(now, r)
 }
 
 func (b *Custody) renew(ctx context.Context, now *domain.Definition, id envelope.RecordID) error {
-	return b.Do(ctx, func(t *ledger.Turn) error {
+	return b.Ledger.Do(ctx, func(t *ledger.Turn) error {
 		r, err := t.Record(id)
 		if err != nil || r.Definition.Version >= now.Version {
 			return err

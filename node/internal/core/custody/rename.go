@@ -19,14 +19,14 @@ const (
 // listRenamed lists the matters of renamed places as changed, a part at a
 // time so that people's work goes first.
 func (b *Custody) listRenamed(ctx context.Context) error {
-	rows, err := b.KV.Scan(records.BucketBox, []byte(ledger.RenamePrefix), 100_000)
+	rows, err := b.Ledger.KV.Scan(records.BucketBox, []byte(ledger.RenamePrefix), 100_000)
 	if err != nil {
 		return err
 	}
 	for _, row := range rows {
 		err := b.listPlace(ctx, strings.TrimPrefix(string(row.Key), ledger.RenamePrefix))
 		if err == nil {
-			err = b.KV.Delete(records.BucketBox, row.Key)
+			err = b.Ledger.KV.Delete(records.BucketBox, row.Key)
 		}
 		if err != nil {
 			return err
@@ -36,14 +36,14 @@ func (b *Custody) listRenamed(ctx context.Context) error {
 }
 
 func (b *Custody) listPlace(ctx context.Context, code string) error {
-	b.Flow.Deriving.Lock()
-	defer b.Flow.Deriving.Unlock()
-	if err := b.Settled(ctx); err != nil {
+	b.Ledger.Flow.Deriving.Lock()
+	defer b.Ledger.Flow.Deriving.Unlock()
+	if err := b.Ledger.Sync(ctx); err != nil {
 		return err
 	}
 	var after []byte
 	for {
-		hits, err := b.Store.Scan(records.KeyOf("v", code), after, false, records.ImportGroup)
+		hits, err := b.Ledger.Store.Scan(records.KeyOf("v", code), after, false, records.ImportGroup)
 		if err != nil {
 			return err
 		}
@@ -51,7 +51,7 @@ func (b *Custody) listPlace(ctx context.Context, code string) error {
 		for i, h := range hits {
 			ids[i], after = h.ID, h.Key
 		}
-		if err := errors.Join(b.RefreshAs(ids, true), ctx.Err()); err != nil {
+		if err := errors.Join(b.Lookup.Reindex(ids, true), ctx.Err()); err != nil {
 			return err
 		}
 		if len(hits) < records.ImportGroup {

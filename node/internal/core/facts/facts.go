@@ -123,7 +123,7 @@ func (s *Set) Get(tenant, key string, into any) (bool, error) {
 func (s *Set) Scan(tenant, prefix string) ([]Row, error) {
 	name, from := s.localKey(tenant, prefix)
 	local, err := s.box.KV.Scan(name, from, math.MaxInt)
-	if err = errors.Join(err, s.box.Listed()); err != nil {
+	if err = errors.Join(err, s.box.Refresh()); err != nil {
 		return nil, err
 	}
 	values := map[string][]byte{}
@@ -280,7 +280,7 @@ func (s *Set) Move(ctx context.Context) error {
 	}
 	rows, err := s.box.KV.Scan(name, []byte(prefix), math.MaxInt)
 	if err == nil && len(rows) > 0 {
-		err = s.box.Settled(ctx) // Legacy.Tenant may read the store.
+		err = s.box.Sync(ctx) // Legacy.Tenant may read the store.
 	}
 	if err != nil {
 		return err
@@ -315,5 +315,5 @@ func (s *Set) Move(ctx context.Context) error {
 
 // Writable reports whether the box may write a tenant's facts.
 func (s *Set) Writable(tenant string) bool {
-	return tenant != "" && (tenant == s.box.Organisation() || s.box.Sits(tenant))
+	return tenant != "" && (tenant == s.box.Organisation() || s.box.HoldsSeat(tenant))
 }

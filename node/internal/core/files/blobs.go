@@ -28,18 +28,18 @@ const (
 
 func (b *Files) TextPath(h envelope.Hash) string {
 	name := hex.EncodeToString(h[:])
-	return filepath.Join(b.Opts.Dir, "texts", name[2:4], name)
+	return filepath.Join(b.Ledger.Opts.Dir, "texts", name[2:4], name)
 }
 
-func (b *Files) MarkUnread(id envelope.RecordID) error {
+func (b *Files) markUnread(id envelope.RecordID) error {
 	b.Storing.Lock()
 	defer b.Storing.Unlock()
 	key := []byte(UnreadPrefix + id.String())
-	if _, marked, err := b.KV.Get(records.BucketBox, key); marked || err != nil {
+	if _, marked, err := b.Ledger.KV.Get(records.BucketBox, key); marked || err != nil {
 		return err
 	}
 	defer ledger.Signal(b.Unread)
-	return diskspace.AsFull(b.KV.Put(records.BucketBox, key, []byte{1}, time.Time{}))
+	return diskspace.AsFull(b.Ledger.KV.Put(records.BucketBox, key, []byte{1}, time.Time{}))
 }
 
 // blobs/ holds attachments under the hash of their sealed bytes, arriving/
@@ -47,7 +47,7 @@ func (b *Files) MarkUnread(id envelope.RecordID) error {
 // and damagedExt until a good copy is there: perhaps there is no other.
 const DamagedExt = ".damaged"
 
-func (b *Files) BlobPath(h envelope.Hash) string { return blobPath(b.Opts.Dir, h) }
+func (b *Files) BlobPath(h envelope.Hash) string { return blobPath(b.Ledger.Opts.Dir, h) }
 
 func blobPath(dir string, h envelope.Hash) string {
 	name := hex.EncodeToString(h[:])
@@ -55,11 +55,11 @@ func blobPath(dir string, h envelope.Hash) string {
 }
 
 func (b *Files) ArrivingPath(h envelope.Hash) string {
-	return filepath.Join(b.Opts.Dir, "arriving", hex.EncodeToString(h[:]))
+	return filepath.Join(b.Ledger.Opts.Dir, "arriving", hex.EncodeToString(h[:]))
 }
 
-// HasFile looks whether an attachment lies here, whole by its length.
-func (b *Files) HasFile(f domain.File) bool {
+// Has looks whether an attachment lies here, whole by its length.
+func (b *Files) Has(f domain.File) bool {
 	info, err := os.Stat(b.BlobPath(f.Hash))
 	return err == nil && info.Size() == seal.SealedSize(f.Size)
 }
@@ -70,7 +70,7 @@ func (b *Files) shelve(a envelope.Attachment) (bool, error) {
 	b.Storing.Lock()
 	defer b.Storing.Unlock()
 	from, to := b.ArrivingPath(a.Hash), b.BlobPath(a.Hash)
-	if r, err := b.Record(a.Record); err != nil || r.Erased {
+	if r, err := b.Ledger.Record(a.Record); err != nil || r.Erased {
 		return false, errors.Join(err, os.Remove(from))
 	}
 	if err := disk.MkdirAll(filepath.Dir(to)); err != nil {
@@ -104,7 +104,7 @@ func (b *Files) Discard(file envelope.Hash) error {
 		Removed(b.TextPath(file)),
 		Removed(b.TextPath(file)+readingExt),
 		Removed(b.TextPath(file)+partialExt),
-		b.KV.Delete(bucketCopies, file[:]),
+		b.Ledger.KV.Delete(bucketCopies, file[:]),
 	)
 }
 
@@ -122,13 +122,13 @@ const (
 // Tour reads every attachment once a day: what is damaged is set aside and
 // fetched again, and what this box need not keep any more is removed.
 func (b *Files) Tour(ctx context.Context) error {
-	if !b.InCounty() {
+	if !b.Ledger.InCounty() {
 		return nil
 	}
 	if err := b.forsaken(); err != nil {
 		return err
 	}
-	return EachBlob(b.Opts.Dir, func(path string, file envelope.Hash) error {
+	return EachBlob(b.Ledger.Opts.Dir, func(path string, file envelope.Hash) error {
 		info, err := os.Stat(path)
 		if errors.Is(err, fs.ErrNotExist) { // removed meanwhile
 			return ctx.Err()
@@ -155,7 +155,7 @@ func (b *Files) forsaken() error {
 	for _, part := range parts {
 		info, failed := part.Info()
 		if failed == nil && time.Since(info.ModTime()) > 7*SurplusAge {
-			failed = os.Remove(filepath.Join(b.Opts.Dir, "arriving", part.Name()))
+			failed = os.Remove(filepath.Join(b.Ledger.Opts.Dir, "arriving", part.Name()))
 		}
 		if !errors.Is(failed, fs.ErrNotExist) {
 			err = errors.Join(err, failed)
@@ -201,10 +201,10 @@ func ProveBlob(path string, want envelope.Hash) (bool, error) {
 func (b *Files) Mend(file envelope.Hash) error {
 	path := b.BlobPath(file)
 	whole, err := ProveBlob(path, file)
-	if err != nil || whole || !b.InCounty() {
+	if err != nil || whole || !b.Ledger.InCounty() {
 		return err
 	}
-	b.Log.Error("an attachment is damaged; another box is asked for it", "file", hex.EncodeToString(file[:]))
+	b.Ledger.Log.Error("an attachment is damaged; another box is asked for it", "file", hex.EncodeToString(file[:]))
 	b.Storing.Lock()
 	err = errors.Join(os.Rename(path, path+DamagedExt), disk.SyncDir(filepath.Dir(path)))
 	b.Storing.Unlock()
@@ -226,7 +226,7 @@ func (b *Files) Tidy(ctx context.Context, file envelope.Hash) error {
 		return b.tidyUnnamed(file)
 	}
 	for _, id := range ids {
-		r, f, err := b.FileOn(id, file)
+		r, f, err := b.Find(id, file)
 		if err != nil {
 			return err
 		}
@@ -239,7 +239,7 @@ func (b *Files) Tidy(ctx context.Context, file envelope.Hash) error {
 
 // surplus: at least two boxes of the replica set have the attachment, and this one is none.
 func (b *Files) surplus(ctx context.Context, r *domain.Record, f domain.File) bool {
-	p := b.Policy.Load()
+	p := b.Ledger.Policy.Load()
 	replicas := b.ReplicaSet(p, r, f)
 	if slices.Contains(replicas, p.Box.Origin) || !p.Members.Active(p.Box.Origin) || len(replicas) < 2 {
 		return false
@@ -264,7 +264,7 @@ func (b *Files) tidyUnnamed(file envelope.Hash) error {
 	if err != nil {
 		return err
 	}
-	now, _ := b.Clock.Now()
+	now, _ := b.Ledger.Clock.Now()
 	switch {
 	case c.Unnamed == 0:
 		c.Unnamed = now
@@ -279,7 +279,7 @@ func (b *Files) tidyUnnamed(file envelope.Hash) error {
 // the file: a person has still to decide on it.
 func (b *Files) saidAside(file envelope.Hash) (said bool, err error) {
 	name := hex.EncodeToString(file[:])
-	err = b.Store.Shadows(func(_ envelope.RecordID, s *store.Shadow) error {
+	err = b.Ledger.Store.Shadows(func(_ envelope.RecordID, s *store.Shadow) error {
 		for _, r := range s.Refused {
 			op, err := envelope.Decode(r.Bytes)
 			if err != nil {

@@ -56,7 +56,7 @@ func (b *Files) borrow(p *policy.Policy, r *domain.Record, f domain.File) (*os.F
 	defer cancel()
 	why := b.notHere(p, r, f)
 	carriage := b.carriage.Load()
-	if carriage == nil || !errors.Is(why, errs.ErrArriving) || !b.Storage.Space.Lends(Attachment(r, f).Size) {
+	if carriage == nil || !errors.Is(why, errs.ErrArriving) || !b.Ledger.Storage.Space.Lends(Attachment(r, f).Size) {
 		return nil, why
 	}
 	for other := b.fetching.enter(f.Hash); other != nil; other = b.fetching.enter(f.Hash) {
@@ -64,12 +64,12 @@ func (b *Files) borrow(p *policy.Policy, r *domain.Record, f domain.File) (*os.F
 		case <-other:
 		case <-ctx.Done():
 			return nil, why
-		case <-b.Lifecycle.Closing:
+		case <-b.Ledger.Lifecycle.Closing:
 			return nil, errs.ErrStopping
 		}
 	}
 	defer b.fetching.end(f.Hash)
-	if b.HasFile(f) {
+	if b.Has(f) {
 		return os.Open(b.BlobPath(f.Hash))
 	}
 	path := b.ArrivingPath(f.Hash)
@@ -102,13 +102,13 @@ func rank(first bool) int {
 // lent opens what has come for a reader.
 func (b *Files) lent(p *policy.Policy, r *domain.Record, f domain.File) (*os.File, error) {
 	a := Attachment(r, f)
-	if b.Storage.Space.Spares(a.Size) && slices.Contains(b.ReplicaSet(p, r, f), b.ID.Origin()) {
+	if b.Ledger.Storage.Space.Spares(a.Size) && slices.Contains(b.ReplicaSet(p, r, f), b.Ledger.ID.Origin()) {
 		if kept, err := b.shelve(a); !kept || err != nil {
 			return nil, errors.Join(err, errs.ErrNoCopy)
 		}
 		b.Queue.Add(r.ID)
 		if err := b.arrived(a); err != nil {
-			b.Log.Warn("the text of an attachment is not searched", "record", r.ID, "err", err)
+			b.Ledger.Log.Warn("the text of an attachment is not searched", "record", r.ID, "err", err)
 		}
 		return os.Open(b.BlobPath(f.Hash))
 	}

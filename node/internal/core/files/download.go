@@ -37,9 +37,9 @@ func (b *Files) Download(c policy.Caller, id envelope.RecordID, hash envelope.Ha
 	d = Download{Name: b.downloadName(c, a), Media: a.file.Media, Size: a.file.Size}
 	switch {
 	case !photo.Tells(a.file.Media):
-		d.Body, err = b.opened(c, a, "open_file", b.OpenBlob)
+		d.Body, err = b.opened(c, a, "open_file", b.Open)
 	case original:
-		d.Body, err = b.opened(c, a, "open_original", b.OpenBlob)
+		d.Body, err = b.opened(c, a, "open_original", b.Open)
 	default:
 		d.Body, err = b.opened(c, a, "open_file", b.openPlain)
 	}
@@ -74,5 +74,5 @@ func (b *Files) downloadName(c policy.Caller, a AttachedFile) string {
 			parts = append(parts, time.UnixMilli(e.At).In(records.Local).Format("20060102-150405"))
 		}
 	}
-	return strings.Join(parts, "-") + media.EndingOf(a.file.Media, strings.ToLower(path.Ext(b.FileName(a.def, a.record, a.file))))
+	return strings.Join(parts, "-") + media.EndingOf(a.file.Media, strings.ToLower(path.Ext(b.Name(a.def, a.record, a.file))))
 }

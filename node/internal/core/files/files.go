@@ -9,14 +9,15 @@ import (
 	"time"
 
 	"github.com/fengqiao/fengqiao/cluster/envelope"
-	"github.com/fengqiao/fengqiao/node/internal/core/custody"
 	"github.com/fengqiao/fengqiao/node/internal/core/jobs"
 	"github.com/fengqiao/fengqiao/node/internal/core/ledger"
+	"github.com/fengqiao/fengqiao/node/internal/core/lookup"
 )
 
 // Files are the attachments of the box.
 type Files struct {
-	*custody.Custody
+	Ledger *ledger.Ledger
+	Lookup *lookup.Lookup
 
 	Away    atomic.Pointer[Away]
 	Unread  chan struct{} // the text of attachments is wanted
@@ -32,9 +33,9 @@ type Files struct {
 	tending  chan struct{} // one for each record whose attachments are tended now
 }
 
-// New wraps the custody layer and registers the jobs and the health check for attachments.
-func New(below *custody.Custody) *Files {
-	b := &Files{Custody: below}
+// New registers the jobs and the health check for attachments.
+func New(l *ledger.Ledger, find *lookup.Lookup) *Files {
+	b := &Files{Ledger: l, Lookup: find}
 	b.prepare()
 	return b
 }
@@ -43,10 +44,11 @@ func (b *Files) prepare() {
 	b.Unread, b.Patrols = make(chan struct{}, 1), make(chan struct{}, 1)
 	b.Queue, b.tending = NewQueue(), make(chan struct{}, tenders)
 	b.duties.boxes, b.fetching.files = map[envelope.Hash]duty{}, map[envelope.Hash]chan struct{}{}
-	b.Added.Loads = append(b.Added.Loads, func() error { return os.RemoveAll(b.Spool()) }, b.loadLone) // uploads that a crash cut off
-	b.Added.Carried = append(b.Added.Carried, b.noteFiles)
-	b.Added.Health = append(b.Added.Health, b.attachmentsCheck)
-	b.Added.Jobs.Add(
+	// uploads that a crash cut off
+	b.Ledger.Added.Loads = append(b.Ledger.Added.Loads, func() error { return os.RemoveAll(b.TempDir()) }, b.loadLone)
+	b.Ledger.Added.Carried = append(b.Ledger.Added.Carried, b.noteFiles)
+	b.Ledger.Added.Health = append(b.Ledger.Added.Health, b.attachmentsCheck)
+	b.Ledger.Added.Jobs.Add(
 		jobs.Job{Name: "attachments.transfer", InTrial: true, Every: time.Second, Wake: b.Queue.wake, Run: b.tendDue},
 		jobs.Job{Name: "attachments.scan", InTrial: true, Every: time.Hour, Wake: b.Patrols, Run: b.Patrol},
 		jobs.Job{Name: "attachments.county", InTrial: true, Every: ledger.TendEvery, Run: b.watchHome},

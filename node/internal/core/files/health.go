@@ -10,7 +10,7 @@ func (b *Files) attachmentsCheck() (lines []health.Check) {
 	n, cramped := b.Queue.Size(), b.Queue.Cramped()
 	alone, _, full := b.Lone.Sum()
 	if cramped > 0 {
-		free, _ := b.Storage.Space.Free()
+		free, _ := b.Ledger.Storage.Space.Free()
 		lines = append(
 			lines,
 			health.Check{Name: "attachments", OK: false, Text: health.Say(
@@ -27,7 +27,7 @@ func (b *Files) attachmentsCheck() (lines []health.Check) {
 	}
 	if alone > 0 && len(full) > 0 {
 		lines = append(lines, health.Check{Name: "attachments", OK: false, Text: health.Say("%d 份附件仅存本机：%s的设备磁盘空间不足，存不下第二份",
-			"%d attachments are on this box alone: the disk of %s has no room for a second copy", alone, b.Policy.Load().TenantsOf(full))})
+			"%d attachments are on this box alone: the disk of %s has no room for a second copy", alone, b.Ledger.Policy.Load().TenantsOf(full))})
 	}
 	return lines
 }

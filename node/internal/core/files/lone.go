@@ -30,12 +30,12 @@ type loneFile struct {
 // loadLone finds the attachments whose copies were asked for in vain.
 func (b *Files) loadLone() error {
 	b.Lone.files = map[envelope.Hash]loneFile{}
-	p := b.Policy.Load()
+	p := b.Ledger.Policy.Load()
 	others := p.Others()
 	if len(others) == 0 {
 		return nil
 	}
-	rows, err := b.KV.Scan(bucketCopies, nil, math.MaxInt)
+	rows, err := b.Ledger.KV.Scan(bucketCopies, nil, math.MaxInt)
 	for _, row := range rows {
 		var c Copies
 		if envelope.Unmarshal(row.Value, &c) != nil || len(row.Key) != len(envelope.Hash{}) {
@@ -59,11 +59,11 @@ func (b *Files) weigh(p *policy.Policy, r *domain.Record, f domain.File) error {
 	}
 	others := p.Others()
 	_, known := b.Lone.files[f.Hash]
-	switch alone := len(others) > 0 && !r.Erased && !r.FileLost(f.Hash) && !slices.ContainsFunc(others, c.On) && b.HasFile(f); {
+	switch alone := len(others) > 0 && !r.Erased && !r.FileLost(f.Hash) && !slices.ContainsFunc(others, c.On) && b.Has(f); {
 	case !alone:
 		delete(b.Lone.files, f.Hash)
 	case !known:
-		now, _ := b.Clock.Now()
+		now, _ := b.Ledger.Clock.Now()
 		b.Lone.files[f.Hash] = loneFile{record: r.ID, since: now}
 	}
 	return nil
@@ -89,7 +89,7 @@ func (b *Files) unname(r *domain.Record, files []domain.File) error {
 		named, err := b.Naming(file)
 		if err == nil && len(named) == 0 {
 			b.Lone.forget(file)
-			err = b.KV.Delete(bucketCopies, file[:])
+			err = b.Ledger.KV.Delete(bucketCopies, file[:])
 		}
 		if err != nil {
 			return err

@@ -60,15 +60,15 @@ type Blob struct {
 	Media string
 }
 
-// Spool holds what is on its way into blobs/.
-func (b *Files) Spool() string { return filepath.Join(b.Opts.Dir, "spool") }
+// TempDir holds what is on its way into blobs/.
+func (b *Files) TempDir() string { return filepath.Join(b.Ledger.Opts.Dir, "spool") }
 
 // StoreBlob seals the body into blobs/<first byte>/<hash>, synced.
 func (b *Files) StoreBlob(key seal.Key, u Upload) (Blob, error) {
-	if err := os.MkdirAll(b.Spool(), 0o700); err != nil {
+	if err := os.MkdirAll(b.TempDir(), 0o700); err != nil {
 		return Blob{}, err
 	}
-	tmp, err := os.CreateTemp(b.Spool(), "blob-*")
+	tmp, err := os.CreateTemp(b.TempDir(), "blob-*")
 	if err != nil {
 		return Blob{}, err
 	}
@@ -77,7 +77,7 @@ func (b *Files) StoreBlob(key seal.Key, u Upload) (Blob, error) {
 	if err != nil {
 		return Blob{}, errors.Join(err, tmp.Close())
 	}
-	defer b.Stalled("blobs").Stop()
+	defer b.Ledger.Stalled("blobs").Stop()
 	if err := errors.Join(tmp.Sync(), tmp.Close()); err != nil {
 		return Blob{}, err
 	}
@@ -96,7 +96,7 @@ type CeilingWriter struct {
 }
 
 func (w CeilingWriter) Write(p []byte) (int, error) {
-	defer w.Box.Stalled("blobs").Stop()
+	defer w.Box.Ledger.Stalled("blobs").Stop()
 	return w.Out.Write(p)
 }
 
@@ -146,11 +146,11 @@ func (b *Files) OpenFile(c policy.Caller, id envelope.RecordID, hash envelope.Ha
 	if err != nil {
 		return domain.File{}, "", nil, err
 	}
-	body, err := b.opened(c, a, "open_file", b.OpenBlob)
+	body, err := b.opened(c, a, "open_file", b.Open)
 	if err != nil {
 		return a.file, "", nil, err
 	}
-	return a.file, b.FileName(a.def, a.record, a.file), body, nil
+	return a.file, b.Name(a.def, a.record, a.file), body, nil
 }
 
 // AttachedFile is an attachment that somebody may open.
@@ -162,11 +162,11 @@ type AttachedFile struct {
 }
 
 func (b *Files) Attached(c policy.Caller, id envelope.RecordID, hash envelope.Hash) (a AttachedFile, err error) {
-	a.policy = b.Policy.Load()
-	if a.record, a.def, err = b.Visible(a.policy, c.Subject, id); err != nil {
+	a.policy = b.Ledger.Policy.Load()
+	if a.record, a.def, err = b.Lookup.Visible(a.policy, c.Subject, id); err != nil {
 		return a, err
 	}
-	if _, a.file, err = b.FileOn(id, hash); err != nil {
+	if _, a.file, err = b.Find(id, hash); err != nil {
 		return a, err
 	}
 	if !domain.OpensFiles(a.policy, c.Subject, a.def, a.record) {
@@ -194,14 +194,15 @@ func (b *Files) opened(
 	if err != nil {
 		return nil, err
 	}
-	if err := b.NoteFor(c.User, audit.Entry{Action: action, ObjectKind: a.def.ID, Object: a.record.ID.String(), Result: "ok"}); err != nil {
+	if err := b.Ledger.AuditUser(c.User, audit.Entry{Action: action, ObjectKind: a.def.ID, Object: a.record.ID.String(),
+		Result: "ok"}); err != nil {
 		return nil, errors.Join(err, body.Close())
 	}
 	return body, nil
 }
 
-// OpenBlob decrypts an attachment; whoever it is for is the caller's matter.
-func (b *Files) OpenBlob(p *policy.Policy, r *domain.Record, f domain.File) (io.ReadCloser, error) {
+// Open decrypts an attachment; whoever it is for is the caller's matter.
+func (b *Files) Open(p *policy.Policy, r *domain.Record, f domain.File) (io.ReadCloser, error) {
 	return b.unseal(p, r, f, func(in *os.File, key seal.Key) (io.Reader, error) { return seal.OpenBlob(in, key) })
 }
 
@@ -213,7 +214,7 @@ func (b *Files) unseal(
 	f domain.File,
 	read func(*os.File, seal.Key) (io.Reader, error),
 ) (io.ReadCloser, error) {
-	key, err := b.ContentKey(r.ID, f.Key)
+	key, err := b.Ledger.ContentKey(r.ID, f.Key)
 	if err != nil {
 		return nil, err
 	}
@@ -237,7 +238,7 @@ func (b *Files) notHere(p *policy.Policy, r *domain.Record, f domain.File) error
 	switch {
 	case err != nil:
 		return err
-	case state == FileArriving && !b.Storage.Space.Spares(Attachment(r, f).Size):
+	case state == FileArriving && !b.Ledger.Storage.Space.Spares(Attachment(r, f).Size):
 		return errs.ErrCramped
 	case state == FileArriving || state == fileElsewhere:
 		return errs.ErrArriving
@@ -262,15 +263,15 @@ func (f *openFile) Read(p []byte) (int, error) {
 	return n, err
 }
 
-// FileName opens the sealed name that the attaching operation carried.
-func (b *Files) FileName(def *domain.Definition, r *domain.Record, f domain.File) string {
+// Name opens the sealed name that the attaching operation carried.
+func (b *Files) Name(def *domain.Definition, r *domain.Record, f domain.File) string {
 	for _, e := range r.Appended {
 		if e.Op != f.Op {
 			continue
 		}
 		for _, s := range e.Sealed {
 			if s.Path == domain.InName && s.Part == seal.Full {
-				if name, err := b.Open(r, s); err == nil {
+				if name, err := b.Ledger.Open(r, s); err == nil {
 					return name
 				}
 			}

@@ -38,7 +38,7 @@ type holder struct {
 var bucketCopies = localdb.Cache("copies")
 
 func (b *Files) CopiesOf(file envelope.Hash) (c Copies, err error) {
-	raw, found, err := b.KV.Get(bucketCopies, file[:])
+	raw, found, err := b.Ledger.KV.Get(bucketCopies, file[:])
 	if err == nil && found {
 		err = envelope.Unmarshal(raw, &c)
 	}
@@ -103,7 +103,7 @@ func (b *Files) WhereIs(p *policy.Policy, r *domain.Record, f domain.File) (stat
 	if err != nil {
 		return "", 0, err
 	}
-	here, own := b.HasFile(f), b.ID.Origin()
+	here, own := b.Has(f), b.Ledger.ID.Origin()
 	if p.Members != nil {
 		for _, box := range p.Others() {
 			if c.On(box) {
@@ -134,19 +134,19 @@ func Attachment(r *domain.Record, f domain.File) envelope.Attachment {
 
 // Naming lists the records that name a file; an erased one names none.
 func (b *Files) Naming(file envelope.Hash) (ids []envelope.RecordID, err error) {
-	if err := b.Listed(); err != nil {
+	if err := b.Ledger.Refresh(); err != nil {
 		return nil, err
 	}
-	hits, err := b.Store.Scan(records.KeyOf("f", string(file[:])), nil, false, 100)
+	hits, err := b.Ledger.Store.Scan(records.KeyOf("f", string(file[:])), nil, false, 100)
 	for _, h := range hits {
 		ids = append(ids, h.ID)
 	}
 	return ids, err
 }
 
-// FileOn finds a record's attachment.
-func (b *Files) FileOn(id envelope.RecordID, file envelope.Hash) (*domain.Record, domain.File, error) {
-	r, err := b.Record(id)
+// Find finds a record's attachment.
+func (b *Files) Find(id envelope.RecordID, file envelope.Hash) (*domain.Record, domain.File, error) {
+	r, err := b.Ledger.Record(id)
 	if err != nil {
 		return nil, domain.File{}, err
 	}
@@ -162,7 +162,7 @@ func (b *Files) FileOn(id envelope.RecordID, file envelope.Hash) (*domain.Record
 // county did not apply: whoever decides on it reads it first, and until then it
 // lies on as many disks as the others.
 func (b *Files) filesOf(r *domain.Record) ([]domain.File, error) {
-	s, err := b.Shadow(r.ID)
+	s, err := b.Ledger.Shadow(r.ID)
 	if err != nil || s == nil || r.Erased {
 		return r.Files, err
 	}
@@ -187,5 +187,5 @@ func (b *Files) ConnectCounty(ask func() (l countylink.CountyLink, ok bool)) {
 		l.Files, l.Alone, _ = b.Lone.Sum()
 		return l, joined
 	}
-	b.County.Link.Store(&withFiles)
+	b.Ledger.County.Link.Store(&withFiles)
 }

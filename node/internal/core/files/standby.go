@@ -30,13 +30,13 @@ type Away struct {
 
 // watchHome notes whether the county's box can be reached.
 func (b *Files) watchHome(context.Context) error {
-	m := b.Policy.Load().Members
+	m := b.Ledger.Policy.Load().Members
 	if m == nil {
 		return nil
 	}
-	own, home := b.ID.Origin(), m.Seat(m.County).Origin
-	now, _ := b.Clock.Now()
-	line, joined := b.AskCounty()
+	own, home := b.Ledger.ID.Origin(), m.Seat(m.County).Origin
+	now, _ := b.Ledger.Clock.Now()
+	line, joined := b.Ledger.LinkStatus()
 	if !joined || home.IsZero() || home == own || slices.Contains(line.Boxes, home) {
 		b.homeGone = 0
 		if b.Away.Swap(nil) != nil {

@@ -86,31 +86,31 @@ func (d *Duties) end(file envelope.Hash) {
 // the size of the largest that this one takes of others now, -1 for none.
 func (b *Files) Keeps() (alone uint32, spare int64) {
 	n, _, _ := b.Lone.Sum()
-	return uint32(n), b.Storage.Space.Spare()
+	return uint32(n), b.Ledger.Storage.Space.Spare()
 }
 
 // Keep is asked by another box that has an attachment alone; it is fetched
 // from there.
 func (b *Files) Keep(a envelope.Attachment) (bool, error) {
-	r, f, err := b.FileOn(a.Record, a.Hash)
+	r, f, err := b.Find(a.Record, a.Hash)
 	if errors.Is(err, errs.ErrNotFound) || err == nil && (r.Erased || r.FileLost(f.Hash)) {
 		return false, nil
 	}
-	if err != nil || b.HasFile(f) {
+	if err != nil || b.Has(f) {
 		return err == nil, err
 	}
-	return b.Storage.Space.Spares(Attachment(r, f).Size) && b.duties.give(f.Hash, b.ID.Origin()) && b.Queue.Add(r.ID), nil
+	return b.Ledger.Storage.Space.Spares(Attachment(r, f).Size) && b.duties.give(f.Hash, b.Ledger.ID.Origin()) && b.Queue.Add(r.ID), nil
 }
 
 // passOn has another box keep an attachment that lies here alone, unless one
 // of its replica set is about to fetch it.
 func (b *Files) passOn(ctx context.Context, c *care, now int64) {
-	s, m := b.steward(), b.Policy.Load().Members
+	s, m := b.steward(), b.Ledger.Policy.Load().Members
 	alone, _ := b.Lone.of(c.file.Hash)
 	if s == nil || m == nil {
 		return
 	}
-	own, asked, full := b.ID.Origin(), b.duties.of(c.file.Hash), envelope.Hash{}
+	own, asked, full := b.Ledger.ID.Origin(), b.duties.of(c.file.Hash), envelope.Hash{}
 	for _, box := range c.replicas {
 		if box == own || box == asked {
 			continue
@@ -127,7 +127,7 @@ func (b *Files) passOn(ctx context.Context, c *care, now int64) {
 	entrusted := func(box envelope.Hash) bool {
 		keeps, err := s.Entrust(ctx, box, c.name)
 		if err != nil {
-			b.Log.Debug("a box could not be asked to keep an attachment", "box", box, "err", err)
+			b.Ledger.Log.Debug("a box could not be asked to keep an attachment", "box", box, "err", err)
 		}
 		return keeps && b.duties.give(c.file.Hash, box)
 	}

@@ -29,15 +29,15 @@ const (
 
 // keepText seals what write gives into texts/ under the attachment's name and an ending, unless the record was erased meanwhile.
 func keepText(b *Files, r *domain.Record, f domain.File, ending string, write func(io.Writer) error) error {
-	key, err := b.ContentKey(r.ID, f.Key)
+	key, err := b.Ledger.ContentKey(r.ID, f.Key)
 	if err != nil {
 		return err
 	}
 	path := b.TextPath(f.Hash) + ending
-	if err := errors.Join(os.MkdirAll(filepath.Dir(path), 0o700), os.MkdirAll(b.Spool(), 0o700)); err != nil {
+	if err := errors.Join(os.MkdirAll(filepath.Dir(path), 0o700), os.MkdirAll(b.TempDir(), 0o700)); err != nil {
 		return err
 	}
-	tmp, err := os.CreateTemp(b.Spool(), "text-*")
+	tmp, err := os.CreateTemp(b.TempDir(), "text-*")
 	if err != nil {
 		return err
 	}
@@ -57,7 +57,7 @@ func keepText(b *Files, r *domain.Record, f domain.File, ending string, write fu
 	}
 	b.Storing.Lock()
 	defer b.Storing.Unlock()
-	if now, err := b.Record(r.ID); err != nil || now.Erased {
+	if now, err := b.Ledger.Record(r.ID); err != nil || now.Erased {
 		return err
 	}
 	return os.Rename(tmp.Name(), path)
@@ -81,8 +81,8 @@ func (b *Files) IsRead(file envelope.Hash) bool {
 	return err == nil
 }
 
-// ReadingOf returns what has been read of a scan so far, which may be nothing.
-func (b *Files) ReadingOf(r *domain.Record, f domain.File) (scan.Reading, error) {
+// Reading returns what has been read of a scan so far, which may be nothing.
+func (b *Files) Reading(r *domain.Record, f domain.File) (scan.Reading, error) {
 	return loadReading(b, r, f, bestReading, loadPages)
 }
 
@@ -94,8 +94,8 @@ func loadPages(from io.Reader) (scan.Reading, error) {
 	return reading, err
 }
 
-// UnfinishedReading returns the reading that is under way, which may be nothing.
-func (b *Files) UnfinishedReading(r *domain.Record, f domain.File) (scan.Reading, error) {
+// Unfinished returns the reading that is under way, which may be nothing.
+func (b *Files) Unfinished(r *domain.Record, f domain.File) (scan.Reading, error) {
 	return loadReading(b, r, f, []string{partialExt}, loadPages)
 }
 
@@ -112,8 +112,8 @@ func Content(plain io.ReadCloser, f domain.File) ([]byte, error) {
 	return content, errors.Join(err, plain.Close())
 }
 
-// SummaryOf is ReadingOf without the places of the characters, and much quicker.
-func (b *Files) SummaryOf(r *domain.Record, f domain.File) (scan.Summary, error) {
+// Summary is Reading without the places of the characters, and much quicker.
+func (b *Files) Summary(r *domain.Record, f domain.File) (scan.Summary, error) {
 	return loadReading(b, r, f, bestReading, scan.LoadSummary)
 }
 
@@ -132,7 +132,7 @@ func loadReading[T any](b *Files, r *domain.Record, f domain.File, endings []str
 		return none, err
 	}
 	defer in.Close() // it is only read
-	key, err := b.ContentKey(r.ID, f.Key)
+	key, err := b.Ledger.ContentKey(r.ID, f.Key)
 	if ledger.Unreadable(err) {
 		return none, nil
 	}
@@ -145,15 +145,15 @@ func loadReading[T any](b *Files, r *domain.Record, f domain.File, endings []str
 		out, err = load(plain)
 	}
 	if errors.Is(err, seal.ErrUnreadable) {
-		return none, errors.Join(Removed(in.Name()), b.MarkUnread(r.ID))
+		return none, errors.Join(Removed(in.Name()), b.markUnread(r.ID))
 	}
 	return out, err
 }
 
 // LendReading opens the finished reading of a scan, sealed, for a box that may have the scan itself.
 func (b *Files) LendReading(to envelope.Hash, a envelope.Attachment) (*os.File, error) {
-	r, f, err := b.FileOn(a.Record, a.Hash)
-	if errors.Is(err, errs.ErrNotFound) || err == nil && (r.Erased || !slices.Contains(b.ReplicaSet(b.Policy.Load(), r, f), to)) {
+	r, f, err := b.Find(a.Record, a.Hash)
+	if errors.Is(err, errs.ErrNotFound) || err == nil && (r.Erased || !slices.Contains(b.ReplicaSet(b.Ledger.Policy.Load(), r, f), to)) {
 		return nil, fs.ErrNotExist
 	}
 	if err != nil {
@@ -177,7 +177,7 @@ func (b *Files) FetchReading(ctx context.Context, box envelope.Hash, r *domain.R
 	if way == nil {
 		return errs.ErrNoCounty
 	}
-	key, err := b.ContentKey(r.ID, f.Key)
+	key, err := b.Ledger.ContentKey(r.ID, f.Key)
 	if err != nil {
 		return err
 	}

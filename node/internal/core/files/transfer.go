@@ -52,8 +52,8 @@ func (b *Files) Met() { b.Queue.Hurry() }
 
 // Holds gives the size of a sealed attachment, 0 when it is not here.
 func (b *Files) Holds(a envelope.Attachment) (int64, error) {
-	_, f, err := b.FileOn(a.Record, a.Hash)
-	if errors.Is(err, errs.ErrNotFound) || err == nil && !b.HasFile(f) {
+	_, f, err := b.Find(a.Record, a.Hash)
+	if errors.Is(err, errs.ErrNotFound) || err == nil && !b.Has(f) {
 		return 0, nil
 	}
 	return seal.SealedSize(f.Size), err
@@ -62,8 +62,8 @@ func (b *Files) Holds(a envelope.Attachment) (int64, error) {
 // Lend opens a sealed attachment for another box, if that is one of its
 // replica set.
 func (b *Files) Lend(to envelope.Hash, a envelope.Attachment) (*os.File, error) {
-	r, f, err := b.FileOn(a.Record, a.Hash)
-	if errors.Is(err, errs.ErrNotFound) || err == nil && (r.Erased || !slices.Contains(b.ReplicaSet(b.Policy.Load(), r, f), to)) {
+	r, f, err := b.Find(a.Record, a.Hash)
+	if errors.Is(err, errs.ErrNotFound) || err == nil && (r.Erased || !slices.Contains(b.ReplicaSet(b.Ledger.Policy.Load(), r, f), to)) {
 		return nil, fs.ErrNotExist
 	}
 	if err != nil {
@@ -76,13 +76,13 @@ func (b *Files) Lend(to envelope.Hash, a envelope.Attachment) (*os.File, error) 
 // noteFiles has the attachments of changed records tended. It is not a consumer, because the change feed does not show
 // the files of operations that the county refused. What it notes is only a shortcut: Patrol finds the same work after a start.
 func (b *Files) noteFiles(l *ledger.Load) {
-	if !b.InCounty() {
+	if !b.Ledger.InCounty() {
 		return
 	}
 	if l.Batch.County != nil && l.Batch.County.Membership != nil {
 		ledger.Signal(b.Patrols) // others are to keep them now
 	}
-	p := b.Policy.Load()
+	p := b.Ledger.Policy.Load()
 	bare := make(map[envelope.RecordID]bool, len(l.Batch.Rows))
 	for _, row := range l.Batch.Rows {
 		if bare[row.Record.ID] = len(row.Record.Files) == 0; !bare[row.Record.ID] && !row.Record.Erased {
@@ -93,11 +93,11 @@ func (b *Files) noteFiles(l *ledger.Load) {
 		if bare[id] && (s == nil || len(s.Refused) == 0) && len(b.Lone.others(id, nil)) == 0 {
 			continue // most are so; reading them back would cost a township that catches up a fifth of its pace
 		}
-		switch r, err := b.Record(id); {
+		switch r, err := b.Ledger.Record(id); {
 		case err == nil:
 			b.noteFilesOf(p, r)
 		case !errors.Is(err, errs.ErrNotFound):
-			b.Log.Warn("what was added to a record is not known", "record", id, "err", err)
+			b.Ledger.Log.Warn("what was added to a record is not known", "record", id, "err", err)
 			ledger.Signal(b.Patrols)
 		}
 	}
@@ -105,7 +105,7 @@ func (b *Files) noteFiles(l *ledger.Load) {
 
 func (b *Files) noteFilesOf(p *policy.Policy, r *domain.Record) {
 	if err := b.WeighAll(p, r); err != nil {
-		b.Log.Warn("the copies of attachments are not known", "record", r.ID, "err", err)
+		b.Ledger.Log.Warn("the copies of attachments are not known", "record", r.ID, "err", err)
 		ledger.Signal(b.Patrols)
 	}
 	if files, err := b.filesOf(r); (err != nil || len(files) > 0) && !b.Queue.Add(r.ID) {
@@ -126,14 +126,14 @@ func (b *Files) tendDue(ctx context.Context) error {
 			<-b.tending
 			return nil
 		}
-		b.Added.Jobs.Go("files.transfer", func() {
+		b.Ledger.Added.Jobs.Go("files.transfer", func() {
 			var o Outcome
-			err := b.Added.Jobs.Guard("files.transfer", func() (err error) {
+			err := b.Ledger.Added.Jobs.Guard("files.transfer", func() (err error) {
 				o, err = b.tendFiles(ctx, id)
 				return err
 			})
 			if err != nil && ctx.Err() == nil {
-				b.Log.Warn("attachments could not be tended", "record", id, "err", err)
+				b.Ledger.Log.Warn("attachments could not be tended", "record", id, "err", err)
 			}
 			b.Queue.Done(id, o, time.Now())
 			<-b.tending
@@ -146,24 +146,24 @@ func (b *Files) tendDue(ctx context.Context) error {
 // Patrol finds attachments with something left to do: after a start, when
 // members or seats changed, and what the queue had no room for.
 func (b *Files) Patrol(ctx context.Context) error {
-	if !b.InCounty() {
+	if !b.Ledger.InCounty() {
 		return nil
 	}
-	for _, id := range b.County.Undecided.List() { // what the county did not apply may name files too
+	for _, id := range b.Ledger.County.Undecided.List() { // what the county did not apply may name files too
 		if err := b.inspect(ctx, id); err != nil && !errors.Is(err, errs.ErrNotFound) {
 			return err
 		}
 	}
-	return b.EachFile(ctx, func(id envelope.RecordID) error { return b.inspect(ctx, id) })
+	return b.EachRecord(ctx, func(id envelope.RecordID) error { return b.inspect(ctx, id) })
 }
 
 // inspect has a record tended if something is left to do for its attachments.
 func (b *Files) inspect(ctx context.Context, id envelope.RecordID) error {
-	r, err := b.Record(id)
+	r, err := b.Ledger.Record(id)
 	if err != nil {
 		return err
 	}
-	p := b.Policy.Load()
+	p := b.Ledger.Policy.Load()
 	if err := b.WeighAll(p, r); err != nil {
 		return err
 	}
@@ -174,12 +174,12 @@ func (b *Files) inspect(ctx context.Context, id envelope.RecordID) error {
 	return err
 }
 
-// EachFile visits each record that names files once.
-func (b *Files) EachFile(ctx context.Context, visit func(envelope.RecordID) error) error {
+// EachRecord visits each record that names files once.
+func (b *Files) EachRecord(ctx context.Context, visit func(envelope.RecordID) error) error {
 	const page = 500
 	seen := map[envelope.RecordID]bool{} // The index is sorted by file.
 	for after := []byte(nil); ; {
-		hits, err := b.Store.Scan(records.KeyOf("f"), after, false, page)
+		hits, err := b.Ledger.Store.Scan(records.KeyOf("f"), after, false, page)
 		if err != nil {
 			return err
 		}
@@ -225,13 +225,13 @@ func (b *Files) caresOf(p *policy.Policy, r *domain.Record) (cares []*care, err 
 	if r.Erased {
 		return nil, nil
 	}
-	now, _ := b.Clock.Now()
+	now, _ := b.Ledger.Clock.Now()
 	files, err := b.filesOf(r)
 	if err != nil {
 		return nil, err
 	}
 	for _, f := range files {
-		c := &care{file: f, name: Attachment(r, f), replicas: b.ReplicaSet(p, r, f), here: b.HasFile(f)}
+		c := &care{file: f, name: Attachment(r, f), replicas: b.ReplicaSet(p, r, f), here: b.Has(f)}
 		_, alone := b.Lone.of(f.Hash)
 		if !alone && !slices.Contains(c.replicas, p.Box.Origin) || !c.here && r.FileLost(f.Hash) || f.Size > MaxFile {
 			continue
@@ -259,16 +259,16 @@ func (c *care) kept(now int64) bool {
 // tendFiles does what can be done now for the attachments of a record. A line
 // that is missing is no error.
 func (b *Files) tendFiles(ctx context.Context, id envelope.RecordID) (o Outcome, err error) {
-	r, err := b.Record(id)
+	r, err := b.Ledger.Record(id)
 	if err != nil {
 		return o, err
 	}
-	p := b.Policy.Load()
+	p := b.Ledger.Policy.Load()
 	cares, err := b.caresOf(p, r)
 	if err != nil || len(cares) == 0 {
 		return Outcome{Finished: err == nil}, err
 	}
-	now, _ := b.Clock.Now()
+	now, _ := b.Ledger.Clock.Now()
 	others := p.Others()
 	b.ask(ctx, others, cares, now, func(c *care, box envelope.Hash) bool {
 		return (slices.Contains(c.replicas, box) || c.copies.at(box) >= 0) && !c.copies.fresh(box, now)
@@ -340,7 +340,7 @@ func (b *Files) ask(ctx context.Context, boxes []envelope.Hash, cares []*care, n
 	for _, q := range asked {
 		q.note(now)
 		if q.err != nil {
-			b.Log.Debug("a box could not be asked for attachments", "box", q.box, "err", q.err)
+			b.Ledger.Log.Debug("a box could not be asked for attachments", "box", q.box, "err", q.err)
 		}
 	}
 }
@@ -366,13 +366,13 @@ func (b *Files) hasThere(ctx context.Context, box envelope.Hash, names []envelop
 // obtain fetches an attachment from the first box that gives it.
 func (b *Files) obtain(ctx context.Context, c *care, boxes []envelope.Hash, now int64) error {
 	carriage := b.carriage.Load()
-	c.cramped = !b.Storage.Space.Spares(c.name.Size)
+	c.cramped = !b.Ledger.Storage.Space.Spares(c.name.Size)
 	if carriage == nil || c.cramped || !b.fetching.begin(c.file.Hash) {
 		c.silent = true
 		return nil
 	}
 	defer b.fetching.end(c.file.Hash)
-	if c.here = b.HasFile(c.file); c.here { // a reader brought it while the others were asked
+	if c.here = b.Has(c.file); c.here { // a reader brought it while the others were asked
 		return nil
 	}
 	path := b.ArrivingPath(c.file.Hash)
@@ -396,12 +396,12 @@ func (b *Files) obtain(ctx context.Context, c *care, boxes []envelope.Hash, now 
 			}
 			return b.arrived(c.name)
 		case errors.Is(err, envelope.ErrOtherBytes):
-			b.Log.Warn("another box's copy of an attachment is damaged", "box", box, "file", hex.EncodeToString(c.file.Hash[:]))
+			b.Ledger.Log.Warn("another box's copy of an attachment is damaged", "box", box, "file", hex.EncodeToString(c.file.Hash[:]))
 			c.copies.note(box, false, true, now)
 		case errors.Is(err, envelope.ErrNoAttachment):
 			c.copies.note(box, false, false, now)
 		}
-		b.Log.Debug("an attachment did not come", "box", box, "err", err)
+		b.Ledger.Log.Debug("an attachment did not come", "box", box, "err", err)
 		c.silent = true
 	}
 	return nil
@@ -410,14 +410,14 @@ func (b *Files) obtain(ctx context.Context, c *care, boxes []envelope.Hash, now 
 // arrived ends the wait for an attachment, and has its text read.
 func (b *Files) arrived(a envelope.Attachment) error {
 	b.duties.end(a.Hash)
-	return b.MarkUnread(a.Record)
+	return b.markUnread(a.Record)
 }
 
 // keepCare keeps what was heard, unless the record was erased meanwhile.
 func (b *Files) keepCare(c *care) error {
 	b.Storing.Lock()
 	defer b.Storing.Unlock()
-	if r, err := b.Record(c.name.Record); err != nil || r.Erased {
+	if r, err := b.Ledger.Record(c.name.Record); err != nil || r.Erased {
 		return err
 	}
 	return b.keepCopies(c.file.Hash, c.copies)
@@ -429,10 +429,10 @@ func (b *Files) keepCopies(file envelope.Hash, c Copies) error {
 	if err != nil {
 		return err
 	}
-	if old, found, err := b.KV.Get(bucketCopies, file[:]); err != nil || found && bytes.Equal(old, raw) {
+	if old, found, err := b.Ledger.KV.Get(bucketCopies, file[:]); err != nil || found && bytes.Equal(old, raw) {
 		return err
 	}
-	return diskspace.AsFull(b.KV.Put(bucketCopies, file[:], raw, time.Time{}))
+	return diskspace.AsFull(b.Ledger.KV.Put(bucketCopies, file[:], raw, time.Time{}))
 }
 
 func MayDeclareLost(p *policy.Policy, c policy.Caller, r *domain.Record) bool {

@@ -48,7 +48,7 @@ func AdditionID(key string) envelope.RecordID {
 // may not see becomes a held matter of its own, which hides it from every page, paper and
 // release at once. Add returns the record that has it, which also takes its pictures.
 func (in Intake) Add(ctx context.Context, box policy.Caller, r *domain.Record, a Addition) (*domain.Record, error) {
-	if apart, err := in.matters.Record(AdditionID(a.Key)); !errors.Is(err, errs.ErrNotFound) {
+	if apart, err := in.matters.Ledger.Record(AdditionID(a.Key)); !errors.Is(err, errs.ErrNotFound) {
 		return apart, err
 	}
 	lead, err := in.leading(r)
@@ -78,13 +78,13 @@ func (in Intake) Add(ctx context.Context, box policy.Caller, r *domain.Record, a
 }
 
 func (in Intake) restricted(r *domain.Record) bool {
-	def, known := in.matters.Policy.Load().Definition(r.Definition)
+	def, known := in.matters.Ledger.Policy.Load().Definition(r.Definition)
 	return known && domain.Restricted(def, r)
 }
 
 // AddToUnknown enters an addition whose matter this box does not have, so that the desk reads it.
 func (in Intake) AddToUnknown(ctx context.Context, box policy.Caller, id envelope.RecordID, a Addition) (*domain.Record, error) {
-	if apart, err := in.matters.Record(AdditionID(a.Key)); !errors.Is(err, errs.ErrNotFound) {
+	if apart, err := in.matters.Ledger.Record(AdditionID(a.Key)); !errors.Is(err, errs.ErrNotFound) {
 		return apart, err
 	}
 	return in.keepApart(ctx, box, id, &domain.Record{}, a)
@@ -92,12 +92,12 @@ func (in Intake) AddToUnknown(ctx context.Context, box policy.Caller, id envelop
 
 // Holds reports whether an addition has to be kept from the readers of a matter.
 func (in Intake) Holds(r *domain.Record, a Addition) (bool, error) {
-	def, known := in.matters.Policy.Load().Definition(r.Definition)
+	def, known := in.matters.Ledger.Policy.Load().Definition(r.Definition)
 	if !known {
 		return false, errs.ErrUnknownKind
 	}
 	if domain.Accuses(def, r) { // its readers were chosen one by one
-		return slices.ContainsFunc(domain.Named(def, r), in.matters.Mentions(r.Custodian, a.text())), nil
+		return slices.ContainsFunc(domain.Named(def, r), in.matters.Ledger.Mentions(r.Custodian, a.text())), nil
 	}
 	reason, err := in.reasonToHold(r.Custodian, a.text(), a.Confidential)
 	return reason == matter.Informed || reason != "" && !domain.Restricted(def, r), err
@@ -152,14 +152,15 @@ const longestPart = matter.MaxNote - 100
 // ringAdded tells the desk that has a matter of the last addition, if that desk is at this box.
 func (in Intake) ringAdded(ctx context.Context, id envelope.RecordID, step string) error {
 	m := in.matters
-	r, err := m.Record(id)
+	r, err := m.Ledger.Record(id)
 	if err != nil {
 		return err
 	}
 	reason := map[string]string{StepToldMore: "added", StepSignal: "outer_added"}[step]
 	for _, e := range slices.Backward(r.Appended) {
-		if (e.Step == StepToldMore || e.Step == StepSignal) && e.Op.Origin == m.ID.Origin() {
-			return m.Raise(ctx, matter.Alarm{Reason: reason, Level: 3, Record: id, Round: ledger.OpRound(e.Op), Target: r.Holder, For: r.Custodian})
+		if (e.Step == StepToldMore || e.Step == StepSignal) && e.Op.Origin == m.Ledger.ID.Origin() {
+			return m.RaiseAlarm(ctx, matter.Alarm{Reason: reason, Level: 3, Record: id, Round: ledger.OpRound(e.Op), Target: r.Holder,
+				For: r.Custodian})
 		}
 	}
 	return nil
@@ -168,7 +169,7 @@ func (in Intake) ringAdded(ctx context.Context, id envelope.RecordID, step strin
 func (in Intake) keepApart(
 	ctx context.Context, box policy.Caller, id envelope.RecordID, r *domain.Record, a Addition,
 ) (*domain.Record, error) {
-	fields, err := in.matters.PlainValues(r, "reporter_name", "reporter_phone", domain.FieldVillage, "source")
+	fields, err := in.matters.Lookup.PlainValues(r, "reporter_name", "reporter_phone", domain.FieldVillage, "source")
 	if err != nil {
 		return nil, err
 	}
@@ -191,15 +192,15 @@ func (in Intake) keepApart(
 
 // accusedIn returns a text that names everybody whom a matter accuses or may accuse, or "".
 func (in Intake) accusedIn(r *domain.Record) (string, error) {
-	p := in.matters.Policy.Load()
+	p := in.matters.Ledger.Policy.Load()
 	def, known := p.Definition(r.Definition)
 	if !known || !domain.Accuses(def, r) {
 		return "", nil
 	}
 	text, err := in.textOf(def, r)
-	accused, failed := in.matters.AccusedOf(r)
+	accused, failed := in.matters.Lookup.AccusedOf(r)
 	for _, id := range accused {
-		text += "\n" + in.matters.TargetName(p, id)
+		text += "\n" + in.matters.Lookup.TargetName(p, id)
 	}
 	return text, errors.Join(err, failed)
 }
@@ -210,7 +211,7 @@ func (in Intake) addedTo(r *domain.Record) (*domain.Record, error) {
 	if relation != records.RelationAddition {
 		return nil, nil
 	}
-	origin, err := in.matters.Record(id)
+	origin, err := in.matters.Ledger.Record(id)
 	if errors.Is(err, errs.ErrNotFound) {
 		return nil, nil
 	}
@@ -258,18 +259,18 @@ func (in Intake) MarkJoined(ctx context.Context, apart, origin *domain.Record) e
 	m := in.matters
 	if Untouched(apart) && apart.Custodian == origin.Custodian && apart.Definition.ID == origin.Definition.ID &&
 		!in.ended(origin) && in.restricted(apart) == in.restricted(origin) {
-		if err := m.Join(ctx, apart.ID, origin.ID); err != nil && !errors.As(err, new(*errs.Refusal)) {
+		if err := m.Merge(ctx, apart.ID, origin.ID); err != nil && !errors.As(err, new(*errs.Refusal)) {
 			return err
 		}
 	}
-	_, err := m.StepWith(ctx, m.BoxCallerFor(apart.Custodian), apart.ID, StepSignal, "",
+	_, err := m.StepWith(ctx, m.Ledger.SystemCaller(apart.Custodian), apart.ID, StepSignal, "",
 		matter.Input{Note: "原件已到本机，内容已转入原件，这一件不必另行办理"}, map[string]any{domain.InRelation: records.MarkJoined})
 	return err
 }
 
 // addedText returns the content of a held addition with the notes that continue it.
 func (in Intake) addedText(held *domain.Record) (string, error) {
-	values, err := in.matters.PlainValues(held, fieldContent)
+	values, err := in.matters.Lookup.PlainValues(held, fieldContent)
 	notes, failed := in.notesOf(held, false)
 	return strings.Join(append([]string{records.Text(values[fieldContent])}, notes...), ""), errors.Join(err, failed)
 }
@@ -277,12 +278,12 @@ func (in Intake) addedText(held *domain.Record) (string, error) {
 // passOn copies the text and files of a held addition to its matter. Repeating it adds nothing.
 func (in Intake) passOn(ctx context.Context, held, origin *domain.Record) error {
 	m := in.matters
-	def, _ := m.Policy.Load().Definition(held.Definition)
+	def, _ := m.Ledger.Policy.Load().Definition(held.Definition)
 	text, err := in.addedText(held)
 	if err != nil {
 		return err
 	}
-	box, key := m.BoxCallerFor(held.Custodian), "lifted/"+held.ID.String()
+	box, key := m.Ledger.SystemCaller(held.Custodian), "lifted/"+held.ID.String()
 	a := Addition{Key: key, Step: StepSignal, Texts: []string{text}}
 	if held.Open["followed"] == true && origin.Open["followed"] == true {
 		a.Step = StepToldMore
@@ -294,12 +295,12 @@ func (in Intake) passOn(ctx context.Context, held, origin *domain.Record) error 
 		return err
 	}
 	for i, f := range held.Files {
-		body, err := m.OpenBlob(m.Policy.Load(), held, f)
+		body, err := m.Files.Open(m.Ledger.Policy.Load(), held, f)
 		if err != nil {
 			return err
 		}
 		box.Key = fmt.Sprintf("%s/file %d", key, i)
-		_, err = m.Attach(ctx, box, to.ID, files.Upload{Name: m.FileName(def, held, f), Media: f.Media, Body: body})
+		_, err = m.Attach(ctx, box, to.ID, files.Upload{Name: m.Files.Name(def, held, f), Media: f.Media, Body: body})
 		if err = errors.Join(err, body.Close()); err != nil {
 			return err
 		}

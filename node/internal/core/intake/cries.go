@@ -33,7 +33,7 @@ type openCry struct {
 func (in Intake) eachCry(tenant string, visit func(openCry) error) (failed error) {
 	seen := map[envelope.RecordID]bool{} // The index may still list an alarm under its former state.
 	for _, state := range []string{"raised", "acknowledged"} {
-		err := in.matters.EachBetween(ledger.AlarmsOf(tenant, state, 1), 0, math.MaxInt64, func(alarm *domain.Record) error {
+		err := in.matters.Ledger.EachBetween(ledger.AlarmsOf(tenant, state, 1), 0, math.MaxInt64, func(alarm *domain.Record) error {
 			if alarm.State != "cleared" && !seen[alarm.ID] && records.AlarmReason(alarm) == records.ReasonDanger {
 				seen[alarm.ID] = true
 				about, err := in.subjectOf(alarm)
@@ -42,7 +42,7 @@ func (in Intake) eachCry(tenant string, visit func(openCry) error) (failed error
 					c.passedTo, err = in.passedTo(about)
 				}
 				if about != nil {
-					c.def, _ = in.matters.Policy.Load().Definition(about.Definition)
+					c.def, _ = in.matters.Ledger.Policy.Load().Definition(about.Definition)
 				}
 				failed = errors.Join(failed, unlessMissing(err), visit(c))
 			}
@@ -61,7 +61,7 @@ func (in Intake) subjectOf(alarm *domain.Record) (*domain.Record, error) {
 	if err != nil {
 		return nil, err
 	}
-	r, err := in.matters.Record(id)
+	r, err := in.matters.Ledger.Record(id)
 	if err != nil {
 		return nil, err
 	}
@@ -100,7 +100,7 @@ func (c openCry) relayed() (Cry, bool) {
 
 // relayCries rings here for what another desk heard about a matter of this one.
 func (in Intake) relayCries(ctx context.Context) (failed error) {
-	for _, tenant := range in.matters.Policy.Load().MemberTenants() {
+	for _, tenant := range in.matters.Ledger.Policy.Load().MemberTenants() {
 		failed = errors.Join(failed, in.eachCry(tenant, func(c openCry) error {
 			if there, elsewhere := c.relayed(); elsewhere && !c.handled() {
 				return in.Ring(ctx, there)
@@ -125,18 +125,18 @@ func (in Intake) followCries(ctx context.Context, tenant string, now int64) erro
 				return nil
 			}
 		case elsewhere:
-			other, err := m.Record(there.id())
+			other, err := m.Ledger.Record(there.id())
 			if heard := err == nil && other.State != "raised"; !heard && rested < keptForOtherDesk {
 				return unlessMissing(err)
 			}
 		case rested < matter.AlarmRest:
 			return nil
 		default:
-			defer m.Hurry()
-			_, err := m.Step(ctx, m.BoxCallerFor(tenant), c.alarm.ID, records.StepRaiseAgain, "", matter.Input{})
+			defer m.Ledger.Hurry()
+			_, err := m.Step(ctx, m.Ledger.SystemCaller(tenant), c.alarm.ID, records.StepRaiseAgain, "", matter.Input{})
 			return err
 		}
-		_, err := m.Step(ctx, m.BoxCallerFor(tenant), c.alarm.ID, "clear", "", matter.Input{Inputs: map[string]any{"reason": "handled"}})
+		_, err := m.Step(ctx, m.Ledger.SystemCaller(tenant), c.alarm.ID, "clear", "", matter.Input{Inputs: map[string]any{"reason": "handled"}})
 		return err
 	})
 }

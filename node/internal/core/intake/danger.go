@@ -35,14 +35,14 @@ func (c Cry) id() envelope.RecordID {
 
 func (in Intake) draftAlarm(c Cry) ([]*matter.Draft, error) {
 	m := in.matters
-	if _, err := m.Record(c.id()); !errors.Is(err, errs.ErrNotFound) || !m.Sits(c.Tenant) {
+	if _, err := m.Ledger.Record(c.id()); !errors.Is(err, errs.ErrNotFound) || !m.Ledger.HoldsSeat(c.Tenant) {
 		return nil, unlessMissing(err)
 	}
 	a := matter.Alarm{Reason: records.ReasonDanger, Level: 1, Text: c.Why}
 	if c.About != nil {
 		a.Record, a.Target = c.About.ID, deskOf(c.About)
 	}
-	d, err := m.DraftCreate(m.BoxCallerFor(c.Tenant), c.id(), records.KindAlarm, "", a.Input())
+	d, err := m.DraftCreate(m.Ledger.SystemCaller(c.Tenant), c.id(), records.KindAlarm, "", a.Input())
 	if err != nil {
 		return nil, err
 	}
@@ -71,8 +71,8 @@ func (in Intake) Ring(ctx context.Context, c Cry) error {
 	if len(drafts) == 0 {
 		return err
 	}
-	_, err = in.matters.SubmitAll(ledger.Unchecked(ctx), drafts)
-	in.matters.Hurry()
+	_, err = in.matters.Submit(ledger.Unchecked(ctx), drafts...)
+	in.matters.Ledger.Hurry()
 	if refusal, is := errors.AsType[*errs.Refusal](err); is && refusal.Verdict.Reason == domain.ReasonExists {
 		return nil
 	}
@@ -82,19 +82,19 @@ func (in Intake) Ring(ctx context.Context, c Cry) error {
 // ringForAddition rings for a cry that is added to r, on which people work as lead. If that is of a kind which the desk
 // does not read, such as a mediation case, the cry also becomes an event, which is restricted if the matter is.
 func (in Intake) ringForAddition(ctx context.Context, box policy.Caller, r, lead *domain.Record, a Addition) error {
-	p := in.matters.Policy.Load()
+	p := in.matters.Ledger.Policy.Load()
 	desk := domain.Subject{Grants: []domain.Grant{{Role: domain.RoleDutyOfficer, Organisation: lead.Custodian}}}
 	def, known := p.Definition(lead.Definition)
 	if !known || def.ID == records.KindEvent || domain.Accuses(def, lead) || lookup.See(p, desk, def, lead).Sight >= domain.SightText {
 		return in.Ring(ctx, Cry{Key: a.Key, Tenant: p.TenantOfCaller(box), About: lead})
 	}
 	a.Key, a.Step, a.Fields = a.Key+"/danger", StepSignal, map[string]any{domain.FieldTitle: wire.TitleOf(a.text())}
-	if _, err := in.matters.Record(AdditionID(a.Key)); !errors.Is(err, errs.ErrNotFound) {
+	if _, err := in.matters.Ledger.Record(AdditionID(a.Key)); !errors.Is(err, errs.ErrNotFound) {
 		return err
 	}
 	if !r.Has("reporter_phone") { // The desk needs somebody to call back.
 		for _, first := range []string{"parties/0/", "petitioners/0/"} {
-			values, err := in.matters.PlainValues(r, first+"name", first+"phone")
+			values, err := in.matters.Lookup.PlainValues(r, first+"name", first+"phone")
 			if err != nil {
 				return err
 			}
@@ -126,7 +126,7 @@ func (in Intake) criesForRestrictedCase(r *domain.Record) (bool, error) {
 	if err != nil || lead.Definition.ID == records.KindEvent || !in.restricted(lead) {
 		return false, unlessMissing(err)
 	}
-	_, err = in.matters.Record(Cry{Key: r.ID.String(), Tenant: in.matters.Policy.Load().TenantOf(r.Reporter)}.id())
+	_, err = in.matters.Ledger.Record(Cry{Key: r.ID.String(), Tenant: in.matters.Ledger.Policy.Load().TenantOf(r.Reporter)}.id())
 	return err == nil, unlessMissing(err)
 }
 
@@ -138,7 +138,7 @@ func (in Intake) alarmWith(r *domain.Record, drafts ...*matter.Draft) ([]*matter
 	if ringsAnyway || first.Values.Open["source"] == records.SourceSensor || !danger.In(wordsOf(drafts)...) {
 		return nil, nil
 	}
-	c := Cry{Key: matter.NewRecordID().String(), Tenant: in.matters.Policy.Load().TenantOfCaller(first.Caller), About: r}
+	c := Cry{Key: matter.NewRecordID().String(), Tenant: in.matters.Ledger.Policy.Load().TenantOfCaller(first.Caller), About: r}
 	if r == nil {
 		c.Key, c.About = first.Record.String(), &domain.Record{ID: first.Record, Custodian: c.Tenant}
 	}

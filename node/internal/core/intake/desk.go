@@ -22,8 +22,8 @@ const (
 
 // decidesOnHold reports whether a matter is held and the caller is one of those who confirm or lift that.
 func (in Intake) decidesOnHold(c policy.Caller, def *domain.Definition, r *domain.Record) bool {
-	p := in.matters.Policy.Load()
-	return records.Held(def, r) && in.matters.Sits(r.Custodian) && lookup.See(p, c.Subject, def, r).Sight == domain.SightTeam &&
+	p := in.matters.Ledger.Policy.Load()
+	return records.Held(def, r) && in.matters.Ledger.HoldsSeat(r.Custodian) && lookup.See(p, c.Subject, def, r).Sight == domain.SightTeam &&
 		(domain.Accuses(def, r.Bare()) || policy.KeepsReporter(c, r))
 }
 
@@ -31,8 +31,8 @@ func (in Intake) decidesOnHold(c policy.Caller, def *domain.Definition, r *domai
 // informer's matter that also concerns a child or violence stays restricted for that reason.
 func (in Intake) lift(ctx context.Context, c policy.Caller, id envelope.RecordID) (*domain.Record, error) {
 	m := in.matters
-	p := m.Policy.Load()
-	r, def, err := m.Visible(p, c.Subject, id)
+	p := m.Ledger.Policy.Load()
+	r, def, err := m.Lookup.Visible(p, c.Subject, id)
 	if err != nil || WasLifted(r) {
 		return r, err
 	}
@@ -56,7 +56,7 @@ func (in Intake) lift(ctx context.Context, c policy.Caller, id envelope.RecordID
 		}
 	}
 	by := map[string]any{domain.InTargets: []string{c.User.String(), p.OfficeOf(c, r)}, domain.InRelation: records.MarkHoldLifted}
-	r, err = m.StepWith(ctx, m.BoxCallerFor(r.Custodian), id, records.StepRestate, "", matter.Input{Fields: fields}, by)
+	r, err = m.StepWith(ctx, m.Ledger.SystemCaller(r.Custodian), id, records.StepRestate, "", matter.Input{Fields: fields}, by)
 	if step, files := def.Step("file_only"); err == nil && passes && files && matter.Offers(p, c, def, step, r) {
 		return m.Step(ctx, c, id, step.ID, "", matter.Input{Note: "已转入原件"})
 	}
@@ -78,7 +78,7 @@ func (in Intake) liftedFields(def *domain.Definition, r *domain.Record) (map[str
 	if err != nil {
 		return nil, err
 	}
-	cues, err := in.matters.CuesIn(r.Custodian, text)
+	cues, err := in.matters.Lookup.CuesIn(r.Custodian, text)
 	if other := cues.OtherReason(); other != "" {
 		fields[records.FieldRestricted] = other
 	}
@@ -140,7 +140,7 @@ func holdNote(v *view.Viewer, def *domain.Definition, r *domain.Record, stays bo
 
 // takesAdditions is false for a record such as a project. A held opinion about it stays an event when its hold is lifted.
 func (in Intake) takesAdditions(r *domain.Record) bool {
-	p := in.matters.Policy.Load()
+	p := in.matters.Ledger.Policy.Load()
 	def, known := p.Definition(r.Definition)
 	if !known {
 		return false

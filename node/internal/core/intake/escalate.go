@@ -36,7 +36,7 @@ const (
 // this desk hears it too, since the line may be cut; the other box raises the level when the note arrives.
 func (in Intake) Escalate(ctx context.Context, box policy.Caller, r *domain.Record, e Escalation) error {
 	m := in.matters
-	if m.Sits(r.Custodian) && !in.ended(r) {
+	if m.Ledger.HoldsSeat(r.Custodian) && !in.ended(r) {
 		return in.raise(ctx, r, e, map[string]any{})
 	}
 	open := map[string]any{domain.InRelation: records.MarkLevelRose, domain.InReason: e.Urgency, domain.InColour: e.Warning}
@@ -44,16 +44,16 @@ func (in Intake) Escalate(ctx context.Context, box policy.Caller, r *domain.Reco
 	if err != nil {
 		return err
 	}
-	own := slices.DeleteFunc(pendingEscalations(r), func(e domain.Entry) bool { return e.Op.Origin != m.ID.Origin() })
+	own := slices.DeleteFunc(pendingEscalations(r), func(e domain.Entry) bool { return e.Op.Origin != m.Ledger.ID.Origin() })
 	if len(own) == 0 || e.RangHere {
 		return nil // the other box has applied it already, or this desk knows
 	}
-	tenant := m.Policy.Load().TenantOfCaller(box)
+	tenant := m.Ledger.Policy.Load().TenantOfCaller(box)
 	alarm := graverAlarm(r, e.Urgency, own[len(own)-1], tenant)
 	if tenant != r.Custodian {
 		alarm.Clock = tenant // tells this alarm from the one at the other box
 	}
-	return m.Raise(ctx, alarm)
+	return m.RaiseAlarm(ctx, alarm)
 }
 
 func graverAlarm(r *domain.Record, urgency string, cause domain.Entry, at string) matter.Alarm {
@@ -65,7 +65,7 @@ func graverAlarm(r *domain.Record, urgency string, cause domain.Entry, at string
 }
 
 func (in Intake) ended(r *domain.Record) bool {
-	def, known := in.matters.Policy.Load().Definition(r.Definition)
+	def, known := in.matters.Ledger.Policy.Load().Definition(r.Definition)
 	return !known || Over(def, r.State)
 }
 
@@ -115,8 +115,8 @@ func higherWarning(level, than string) bool { return level != "" && level < cmp.
 // applyEscalations raises the level of the matters here for which another box reported one.
 func (in Intake) applyEscalations(ctx context.Context) (failed error) {
 	m := in.matters
-	for _, tenant := range m.Policy.Load().SeatsOf(m.ID.Origin(), m.Organisation()) {
-		err := m.EachBetween(escalatedKey(tenant), 0, math.MaxInt64, func(r *domain.Record) error {
+	for _, tenant := range m.Ledger.Policy.Load().SeatsOf(m.Ledger.ID.Origin(), m.Ledger.Organisation()) {
+		err := m.Ledger.EachBetween(escalatedKey(tenant), 0, math.MaxInt64, func(r *domain.Record) error {
 			for _, note := range pendingEscalations(r) {
 				failed = errors.Join(failed, in.apply(ctx, r, note))
 			}
@@ -130,16 +130,16 @@ func (in Intake) applyEscalations(ctx context.Context) (failed error) {
 func (in Intake) apply(ctx context.Context, r *domain.Record, note domain.Entry) error {
 	m := in.matters
 	e := Escalation{Urgency: records.Text(note.Inputs["reason"]), Warning: records.Text(note.Inputs["colour"]), Cause: causeOf(note)}
-	r, err := m.Record(r.ID) // an earlier note may have changed it
+	r, err := m.Ledger.Record(r.ID) // an earlier note may have changed it
 	if err != nil {
 		return err
 	}
 	if in.ended(r) { // it ended before the news arrived, or was merged
 		alarm := graverAlarm(r, e.Urgency, note, r.Custodian)
-		if _, err := m.Record(alarm.ID()); !errors.Is(err, errs.ErrNotFound) {
+		if _, err := m.Ledger.Record(alarm.ID()); !errors.Is(err, errs.ErrNotFound) {
 			return err
 		}
-		return m.Raise(ctx, alarm)
+		return m.RaiseAlarm(ctx, alarm)
 	}
 	return in.raise(ctx, r, e, map[string]any{domain.InQuote: domain.OpText(note.Op)})
 }
@@ -155,14 +155,14 @@ func (in Intake) raise(ctx context.Context, r *domain.Record, e Escalation, open
 	if again || higherWarning(e.Warning, r.Text(fieldWarning)) { // Writing the level makes an emergency ring again.
 		fields[fieldWarning] = e.Warning
 	}
-	d, err := m.DraftStep(m.BoxCallerFor(r.Custodian), r.ID, stepChanged, "", matter.Input{Fields: fields, Note: e.Note})
+	d, err := m.DraftStep(m.Ledger.SystemCaller(r.Custodian), r.ID, stepChanged, "", matter.Input{Fields: fields, Note: e.Note})
 	if err != nil {
 		return err
 	}
 	d.Open = e.withCause(open)
-	after, err := m.SubmitAll(ctx, []*matter.Draft{d})
+	after, err := m.Submit(ctx, d)
 	if err != nil || len(fields) == 0 && e.Warning+e.Cause == "" || len(fields) > 0 && records.IsEmergency(after[0]) { // that rings by itself
 		return err
 	}
-	return m.Raise(ctx, graverAlarm(after[0], e.Urgency, after[0].Steps[len(after[0].Steps)-1], r.Custodian))
+	return m.RaiseAlarm(ctx, graverAlarm(after[0], e.Urgency, after[0].Steps[len(after[0].Steps)-1], r.Custodian))
 }

@@ -26,7 +26,7 @@ const (
 // reasonToHold returns why a text is to be restricted, or "". A text that is restricted for
 // another reason would still be read by every officer, so one that names an officer is an informer's.
 func (in Intake) reasonToHold(tenant, text string, confidential bool) (string, error) {
-	cues, err := in.matters.CuesIn(tenant, text)
+	cues, err := in.matters.Lookup.CuesIn(tenant, text)
 	other := cues.OtherReason()
 	if cues.Accuse() || confidential || (other != "" || strings.Contains(text, "举报")) && cues.NamesColleague {
 		return matter.Informed, err
@@ -70,8 +70,8 @@ func (in Intake) hold(def *domain.Definition, tenant string, report *Report) err
 // other officers whom it does not name, else those of the county. The shift's leader joins them
 // when the matter is late.
 func (in Intake) readers(family domain.Family, tenant, text string, late bool) ([]string, error) {
-	p := in.matters.Policy.Load()
-	named := in.matters.Mentions(tenant, text)
+	p := in.matters.Ledger.Policy.Load()
+	named := in.matters.Ledger.Mentions(tenant, text)
 	mayRead := func(account string) bool { return p.Works(account) && !named(account) }
 	shift, err := in.matters.StepHooks.CurrentShift(tenant)
 	if err != nil {
@@ -95,7 +95,7 @@ func (in Intake) readers(family domain.Family, tenant, text string, late bool) (
 
 // textOf returns what the source sent: the texts of a matter and the notes that the box added.
 func (in Intake) textOf(def *domain.Definition, r *domain.Record) (string, error) {
-	values, err := in.matters.PlainValues(r, def.Search.Text...)
+	values, err := in.matters.Lookup.PlainValues(r, def.Search.Text...)
 	if err != nil {
 		return "", err
 	}
@@ -117,7 +117,7 @@ func (in Intake) notesOf(r *domain.Record, private bool) (notes []string, err er
 			if f.Path != domain.InNote || f.Part != seal.Full {
 				continue
 			}
-			note, err := in.matters.Open(r, f)
+			note, err := in.matters.Ledger.Open(r, f)
 			if err != nil && !ledger.Unreadable(err) {
 				return nil, err
 			}
@@ -130,7 +130,7 @@ func (in Intake) notesOf(r *domain.Record, private bool) (notes []string, err er
 // followRoster hands the held matters of a tenant to whoever is on shift now.
 func (in Intake) followRoster(ctx context.Context, tenant string, _ int64) error {
 	var failed error
-	err := in.matters.EachBetween(heldKey(tenant), 0, math.MaxInt64, func(r *domain.Record) error {
+	err := in.matters.Ledger.EachBetween(heldKey(tenant), 0, math.MaxInt64, func(r *domain.Record) error {
 		failed = errors.Join(failed, in.updateReaders(ctx, r))
 		return ctx.Err()
 	})
@@ -139,7 +139,7 @@ func (in Intake) followRoster(ctx context.Context, tenant string, _ int64) error
 
 func (in Intake) updateReaders(ctx context.Context, r *domain.Record) error {
 	m := in.matters
-	def, known := m.Policy.Load().Definition(r.Definition)
+	def, known := m.Ledger.Policy.Load().Definition(r.Definition)
 	if !known || !records.Held(def, r) || !domain.Accuses(def, r.Bare()) || r.Offer != nil {
 		return nil
 	}
@@ -153,7 +153,7 @@ func (in Intake) updateReaders(ctx context.Context, r *domain.Record) error {
 	}
 	readers, err := in.readers(def.Family, r.Custodian, text+"\n"+about, r.HighestCard() != "")
 	if err == nil && len(readers) > 0 && !slices.Equal(readers, r.List(domain.FieldAssigned)) {
-		r, err = m.StepWith(ctx, m.BoxCallerFor(r.Custodian), r.ID, matter.StepName, lookup.Version(r),
+		r, err = m.StepWith(ctx, m.Ledger.SystemCaller(r.Custodian), r.ID, matter.StepName, lookup.Version(r),
 			matter.Input{Fields: map[string]any{domain.FieldAssigned: readers}, Note: "保密来件还没有确认，交当班人员"}, nil)
 	}
 	if changed := new(errs.Changed); errors.As(err, &changed) {
@@ -168,13 +168,13 @@ func (in Intake) updateReaders(ctx context.Context, r *domain.Record) error {
 // offerAbove offers a held matter to the county, once, if only people there may read it.
 func (in Intake) offerAbove(ctx context.Context, r *domain.Record) error {
 	m := in.matters
-	p := m.Policy.Load()
+	p := m.Ledger.Policy.Load()
 	above, readers := p.AboveTenant(r.Custodian), r.List(domain.FieldAssigned)
 	if above == "" || len(readers) == 0 || !p.WorksAt(readers[0], above) ||
 		slices.ContainsFunc(r.Steps, func(e domain.Entry) bool { return e.Effect == domain.OfferTo }) {
 		return nil
 	}
 	input := matter.Input{Inputs: map[string]any{"to": above, "reason": "beyond"}}
-	_, err := m.Step(ctx, m.BoxCallerFor(r.Custodian), r.ID, "pass_on", "", input)
+	_, err := m.Step(ctx, m.Ledger.SystemCaller(r.Custodian), r.ID, "pass_on", "", input)
 	return err
 }

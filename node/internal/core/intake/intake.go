@@ -44,12 +44,13 @@ func Register(v *view.Views) {
 	v.ViewHooks.Inbox = append(v.ViewHooks.Inbox, view.InboxSource{ID: "reporters", Title: domain.Text{ZH: "反映人", EN: "Reporters"},
 		Who: deskRoles, Read: in.awaitedReporters},
 		view.InboxSource{ID: "danger", Title: domain.Text{ZH: "遇险求助", EN: "Reports of danger"}, Who: deskRoles, Read: in.cryRows})
-	v.Added.Lists = append(v.Added.Lists, ledger.Lists{Part: "intake", Version: 2, Of: index, Feeds: func(r *domain.Record) bool {
-		return r.Author().Role == domain.RoleBox && r.Definition.ID != records.KindAlarm
-	}})
-	v.Added.Jobs.AddConsumer(jobs.Consumer{Name: "intake.late_rises", Handle: in.ringLateRises, Rescan: in.eachOpenWithLateSteps,
+	v.Ledger.Added.Lists = append(v.Ledger.Added.Lists,
+		ledger.Lists{Part: "intake", Version: 2, Of: index, Feeds: func(r *domain.Record) bool {
+			return r.Author().Role == domain.RoleBox && r.Definition.ID != records.KindAlarm
+		}})
+	v.Ledger.Added.Jobs.AddConsumer(jobs.Consumer{Name: "intake.late_rises", Handle: in.ringLateRises, Rescan: in.eachOpenWithLateSteps,
 		Scope: in.SeatScope})
-	hooks := &v.StepHooks
+	hooks := &v.Matters.StepHooks
 	hooks.Due = append(hooks.Due, in.followRoster, in.followCries)
 	hooks.Arrived = append(hooks.Arrived, in.applyEscalations, in.relayCries)
 	hooks.Steps = append(hooks.Steps, []matter.StepHook{
@@ -71,15 +72,15 @@ func (in Intake) SeatScope() (scope string, active bool, err error) {
 
 // Seats returns the tenants whose seats the box holds.
 func (in Intake) Seats() []string {
-	return in.matters.Policy.Load().SeatsOf(in.matters.ID.Origin(), in.matters.Organisation())
+	return in.matters.Ledger.Policy.Load().SeatsOf(in.matters.Ledger.ID.Origin(), in.matters.Ledger.Organisation())
 }
 
 // RaiseOnce raises an alarm unless it exists. That costs no write, so a consumer may call it at every change.
 func (in Intake) RaiseOnce(ctx context.Context, a matter.Alarm) error {
-	if _, err := in.matters.Record(a.ID()); !errors.Is(err, errs.ErrNotFound) {
+	if _, err := in.matters.Ledger.Record(a.ID()); !errors.Is(err, errs.ErrNotFound) {
 		return err
 	}
-	return in.matters.Raise(ctx, a)
+	return in.matters.RaiseAlarm(ctx, a)
 }
 
 func heldKey(custodian string) []byte { return records.KeyOf("held", custodian) }
@@ -107,7 +108,7 @@ func (in Intake) leading(r *domain.Record) (*domain.Record, error) {
 	if !inherited.Accuses || inherited.Cause == nil || inherited.Late || inherited.Cause.Erased || !in.ended(lead) {
 		return lead, nil
 	}
-	accusation, err := in.matters.Record(inherited.Cause.ID)
+	accusation, err := in.matters.Ledger.Record(inherited.Cause.ID)
 	if err != nil {
 		return nil, err
 	}
@@ -125,7 +126,7 @@ func (in Intake) followLinks(r *domain.Record) (_ *domain.Record, err error) {
 			return r, nil
 		}
 		var lead *domain.Record
-		if lead, err = in.matters.Record(next); err == nil && converted && lead.Erased {
+		if lead, err = in.matters.Ledger.Record(next); err == nil && converted && lead.Erased {
 			return r, nil
 		}
 		r = lead

@@ -50,7 +50,7 @@ func (c openCry) judged() bool {
 
 // unjudged returns the alarms of a matter's cries that wait for the caller's judgement.
 func (in Intake) unjudged(c policy.Caller, r *domain.Record) (alarms []*domain.Record, err error) {
-	tenant := in.matters.Policy.Load().TenantOfCaller(c)
+	tenant := in.matters.Ledger.Policy.Load().TenantOfCaller(c)
 	if !atDesk(c) || tenant != r.Custodian {
 		return nil, nil
 	}
@@ -80,7 +80,7 @@ func (in Intake) presumeEmergency(c policy.Caller, d *matter.Draft, r *domain.Re
 func (in Intake) clearCries(reason string) func(context.Context, policy.Caller, envelope.RecordID) (*domain.Record, error) {
 	return func(ctx context.Context, c policy.Caller, id envelope.RecordID) (*domain.Record, error) {
 		m := in.matters
-		r, _, err := m.Visible(m.Policy.Load(), c.Subject, id)
+		r, _, err := m.Lookup.Visible(m.Ledger.Policy.Load(), c.Subject, id)
 		if err != nil {
 			return nil, err
 		}
@@ -91,7 +91,7 @@ func (in Intake) clearCries(reason string) func(context.Context, policy.Caller, 
 		if err != nil {
 			return nil, err
 		}
-		defer m.Hurry()
+		defer m.Ledger.Hurry()
 		c.Key, c.Whole = "", "" // The request may take several steps.
 		for _, alarm := range alarms {
 			if _, err := m.Step(ctx, c, alarm.ID, "clear", "", matter.Input{Inputs: map[string]any{"reason": reason}}); err != nil {

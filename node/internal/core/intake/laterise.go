@@ -15,10 +15,10 @@ import (
 // ringLateRises rings for a matter that a cut-off box made an emergency, or raised at a source's word, after the matter had left it.
 // It also rings where such a step lost a conflict. Neither has an effect until somebody here adopts it, so nothing else would ring.
 func (in Intake) ringLateRises(ctx context.Context, r *domain.Record) error {
-	if r.Erased || r.Refused || !in.matters.Sits(r.Custodian) {
+	if r.Erased || r.Refused || !in.matters.Ledger.HoldsSeat(r.Custodian) {
 		return nil
 	}
-	lost, failed := in.matters.Conflicts(r)
+	lost, failed := in.matters.Ledger.Conflicts(r)
 	for _, late := range append(lost, r.Undecided()...) {
 		urgency := records.Text(late.Open[records.FieldUrgency])
 		graver, bySource := records.Graver(urgency, r.Text(records.FieldUrgency)), late.Step == stepChanged
@@ -39,8 +39,8 @@ func (in Intake) eachOpenWithLateSteps(_ context.Context, visit func(envelope.Re
 		}
 		return visit(r.ID)
 	}
-	for _, id := range in.matters.County.Undecided.List() {
-		r, err := in.matters.Record(id)
+	for _, id := range in.matters.Ledger.County.Undecided.List() {
+		r, err := in.matters.Ledger.Record(id)
 		if err == nil {
 			err = ifOpen(r)
 		}
@@ -48,5 +48,5 @@ func (in Intake) eachOpenWithLateSteps(_ context.Context, visit func(envelope.Re
 			return err
 		}
 	}
-	return in.matters.EachBetween(records.KeyOf("q", ledger.AskedLate), 0, math.MaxInt64, ifOpen)
+	return in.matters.Ledger.EachBetween(records.KeyOf("q", ledger.AskedLate), 0, math.MaxInt64, ifOpen)
 }

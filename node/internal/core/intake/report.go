@@ -37,12 +37,12 @@ type Report struct {
 // TakeIn writes a report as one atomic request. A value that fits no field is kept as text.
 func (in Intake) TakeIn(ctx context.Context, box policy.Caller, report Report) (*domain.Record, error) {
 	m := in.matters
-	def, _, known := m.Policy.Load().Kind(report.Kind)
+	def, _, known := m.Ledger.Policy.Load().Kind(report.Kind)
 	if !known {
 		return nil, errs.ErrUnknownKind
 	}
 	report.clean()
-	tenant := m.Policy.Load().TenantOfCaller(box)
+	tenant := m.Ledger.Policy.Load().TenantOfCaller(box)
 	if err := in.hold(def, tenant, &report); err != nil {
 		return nil, err
 	}
@@ -61,7 +61,7 @@ func (in Intake) TakeIn(ctx context.Context, box policy.Caller, report Report) (
 		return nil, err
 	}
 	if alarm != nil {
-		m.Hurry()
+		m.Ledger.Hurry()
 	}
 	return r, in.offerAbove(ctx, r)
 }
@@ -78,7 +78,7 @@ func (in Intake) DraftSuccessor(source *domain.Record, def *domain.Definition, r
 			if sealed.Path != domain.InNote || sealed.Part != seal.Full {
 				continue
 			}
-			note, err := in.matters.Open(source, sealed)
+			note, err := in.matters.Ledger.Open(source, sealed)
 			if err != nil {
 				return nil, err
 			}
@@ -86,7 +86,7 @@ func (in Intake) DraftSuccessor(source *domain.Record, def *domain.Definition, r
 		}
 	}
 	report.clean()
-	return in.draft(in.matters.BoxCallerFor(source.Custodian), def, report)
+	return in.draft(in.matters.Ledger.SystemCaller(source.Custodian), def, report)
 }
 
 // draft returns the creation of a report, followed by its notes.
@@ -114,7 +114,7 @@ func (in Intake) draft(box policy.Caller, def *domain.Definition, report Report)
 		return nil, errs.ErrUnknownKind
 	}
 	then := &matter.Draft{Caller: d.Caller, Def: d.Def, Ref: d.Ref, Step: step, Record: d.Record}
-	return append(drafts, then), m.Fill(m.Policy.Load(), then, nil, matter.Input{})
+	return append(drafts, then), m.Parse(m.Ledger.Policy.Load(), then, nil, matter.Input{})
 }
 
 func (in Intake) draftNotes(create *matter.Draft, texts []string, open map[string]any) (drafts []*matter.Draft, err error) {
@@ -125,7 +125,7 @@ func (in Intake) draftNotes(create *matter.Draft, texts []string, open map[strin
 				return nil, errs.ErrUnknownKind
 			}
 			d := &matter.Draft{Caller: create.Caller, Def: create.Def, Ref: create.Ref, Step: step, Record: create.Record, Open: open}
-			if err := in.matters.Fill(in.matters.Policy.Load(), d, nil, matter.Input{Note: note}); err != nil {
+			if err := in.matters.Parse(in.matters.Ledger.Policy.Load(), d, nil, matter.Input{Note: note}); err != nil {
 				return nil, err
 			}
 			drafts = append(drafts, d)

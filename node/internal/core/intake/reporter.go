@@ -55,12 +55,12 @@ func (in Intake) releaseTo(find successorFinder) func(context.Context, policy.Ca
 // release gives the reporter's name and telephone to those who work on the matter now.
 func (in Intake) release(ctx context.Context, c policy.Caller, id envelope.RecordID, find successorFinder) (*domain.Record, error) {
 	m := in.matters
-	p := m.Policy.Load()
-	r, def, err := m.Visible(p, c.Subject, id)
+	p := m.Ledger.Policy.Load()
+	r, def, err := m.Lookup.Visible(p, c.Subject, id)
 	if err != nil {
 		return nil, err
 	}
-	named, err := in.matters.NamesReporter(def, r)
+	named, err := in.matters.Lookup.NamesReporter(def, r)
 	if err != nil {
 		return nil, err
 	}
@@ -86,13 +86,13 @@ func (in Intake) release(ctx context.Context, c policy.Caller, id envelope.Recor
 func (in Intake) names(targets []string) string {
 	names := make([]string, len(targets))
 	for i, target := range targets {
-		names[i] = in.matters.TargetName(in.matters.Policy.Load(), target)
+		names[i] = in.matters.Lookup.TargetName(in.matters.Ledger.Policy.Load(), target)
 	}
 	return strings.Join(names, "、")
 }
 
 func (in Intake) reporterNotes(v *view.Viewer, def *domain.Definition, r *domain.Record) ([]api.RecordNote, error) {
-	if named, err := in.matters.NamesReporter(def, r); err != nil || !named {
+	if named, err := in.matters.Lookup.NamesReporter(def, r); err != nil || !named {
 		return nil, err
 	}
 	if v.Policy.WithholdsReporter(v.Caller, r) {
@@ -128,7 +128,7 @@ func (in Intake) askToRelease(v *view.Viewer, r, worked *domain.Record, id, step
 // awaitedReporters asks the desk about the converted matters whose new handlers have not begun and cannot reach the reporter.
 func (in Intake) awaitedReporters(_ context.Context, v *view.Viewer) (rows []view.InboxRow, err error) {
 	m := in.matters
-	err = in.eachConverted(v.Policy, v.Policy.HomeOf(v.Caller, m.Organisation()), func(r *domain.Record) error {
+	err = in.eachConverted(v.Policy, v.Policy.HomeOf(v.Caller, m.Ledger.Organisation()), func(r *domain.Record) error {
 		def, known := v.Policy.Definition(r.Definition)
 		if !known || !records.FromOutside(r) || v.See(def, r).Sight < domain.SightTeam {
 			return nil
@@ -137,7 +137,7 @@ func (in Intake) awaitedReporters(_ context.Context, v *view.Viewer) (rows []vie
 		if err != nil || successor == r || successor.State != successor.Steps[0].To {
 			return err
 		}
-		named, err := m.NamesReporter(def, r)
+		named, err := m.Lookup.NamesReporter(def, r)
 		if named && len(unreleased(v.Policy, successor)) > 0 {
 			rows = append(rows, view.InboxRow{Key: "reporter/" + r.ID.String(), Group: view.GroupApprove,
 				Matter:   new(v.See(def, r)),
@@ -151,7 +151,7 @@ func (in Intake) awaitedReporters(_ context.Context, v *view.Viewer) (rows []vie
 
 // eachConverted visits a tenant's matters that wait for a successor, and those from outside beside which a successor has not begun.
 func (in Intake) eachConverted(p *policy.Policy, tenant string, visit func(*domain.Record) error) error {
-	failed := in.matters.EachBetween(records.ConvertedKey(tenant), 0, math.MaxInt64, visit)
+	failed := in.matters.Ledger.EachBetween(records.ConvertedKey(tenant), 0, math.MaxInt64, visit)
 	visitSource := func(successor *domain.Record) error {
 		source := domain.ProtectionOf(successor).Source
 		if source == nil {
@@ -160,7 +160,7 @@ func (in Intake) eachConverted(p *policy.Policy, tenant string, visit func(*doma
 		if id, _ := records.Alongside(source); id != successor.ID {
 			return nil
 		}
-		source, err := in.matters.Record(source.ID) // This one has its protection.
+		source, err := in.matters.Ledger.Record(source.ID) // This one has its protection.
 		if err != nil {
 			return err
 		}
@@ -169,7 +169,7 @@ func (in Intake) eachConverted(p *policy.Policy, tenant string, visit func(*doma
 	for _, kind := range p.MatterKinds() {
 		def, _, _ := p.Kind(kind)
 		if first, converts := def.Step("take_from"); converts {
-			failed = errors.Join(failed, in.matters.EachBetween(records.KeyOf("s", tenant, kind, first.To), 0, math.MaxInt64, visitSource))
+			failed = errors.Join(failed, in.matters.Ledger.EachBetween(records.KeyOf("s", tenant, kind, first.To), 0, math.MaxInt64, visitSource))
 		}
 	}
 	return failed
@@ -181,7 +181,7 @@ func (in Intake) workedOn(r *domain.Record, find successorFinder) (*domain.Recor
 	if !converted {
 		return r, nil
 	}
-	successor, err := in.matters.Record(id)
+	successor, err := in.matters.Ledger.Record(id)
 	if errors.Is(err, errs.ErrNotFound) {
 		return r, nil
 	}

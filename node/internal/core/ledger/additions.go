@@ -8,7 +8,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/core/policy"
 )
 
-// additions are what the layers above add to the ledger's own work. They are
+// additions are the hooks through which the ledger calls other parts. They are
 // set before the box opens, and never change after.
 type additions struct {
 	Loads    []func() error // what a part keeps, before the journal is read

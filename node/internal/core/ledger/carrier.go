@@ -287,8 +287,8 @@ func (c *carrier) waiting() (ops uint64, size int) {
 	return ops, size
 }
 
-// Listed puts everything answered before the call before lists and figures.
-func (b *Ledger) Listed() error {
+// Refresh puts everything answered before the call before lists and figures.
+func (b *Ledger) Refresh() error {
 	if len(b.Flow.Overlay.unstaged()) == 0 {
 		return nil
 	}
@@ -323,10 +323,10 @@ func (b *Ledger) stage() error {
 	return nil
 }
 
-// Settled waits until the store's file has everything answered or derived
+// Sync waits until the store's file has everything answered or derived
 // again before the call, at most two seconds.
-func (b *Ledger) Settled(ctx context.Context) error {
-	if err := b.Listed(); err != nil {
+func (b *Ledger) Sync(ctx context.Context) error {
+	if err := b.Refresh(); err != nil {
 		return err
 	}
 	_, want := b.Flow.Carrier.Counts()
@@ -352,7 +352,7 @@ func (b *Ledger) Settled(ctx context.Context) error {
 func (b *Ledger) CarriedIn(ctx context.Context) error {
 	for {
 		before, _ := b.Flow.Carrier.Counts()
-		err := b.Settled(ctx)
+		err := b.Sync(ctx)
 		if after, _ := b.Flow.Carrier.Counts(); !errors.Is(err, errs.ErrBehind) || after == before {
 			return err
 		}
@@ -362,12 +362,12 @@ func (b *Ledger) CarriedIn(ctx context.Context) error {
 // Hurry ends the carrier's rest: somebody waits for the file.
 func (b *Ledger) Hurry() { Signal(b.Flow.Carrier.hurried) }
 
-// Quiet waits while people keep the writer busy, at most a second, or while the
+// Yield waits while people keep the writer busy, at most a second, or while the
 // county's order comes in as fast as the box takes it. Work that may come later
 // calls it between its parts.
-func (b *Ledger) Quiet(ctx context.Context) {
+func (b *Ledger) Yield(ctx context.Context) {
 	longest := PeopleFirst
-	if l, _ := b.AskCounty(); l.In > countylink.InFlight {
+	if l, _ := b.LinkStatus(); l.In > countylink.InFlight {
 		longest = CountyFirst
 	}
 	limit := time.NewTimer(longest)
@@ -377,7 +377,7 @@ func (b *Ledger) Quiet(ctx context.Context) {
 		var paused <-chan time.Time
 		if lag == 0 {
 			// The store is also level for a moment after each part of the county's order.
-			if l, _ := b.AskCounty(); l.In <= countylink.InFlight || l.Left == 0 {
+			if l, _ := b.LinkStatus(); l.In <= countylink.InFlight || l.Left == 0 {
 				return
 			}
 			paused = time.After(countyPause)

@@ -248,7 +248,7 @@ func (b *Ledger) JournalFiles() JournalFiles {
 	return JournalFilesOf(b.Opts.Dir, b.Storage.Mirror, b.ID.Origin())
 }
 
-func (b *Ledger) AskCounty() (countylink.CountyLink, bool) {
+func (b *Ledger) LinkStatus() (countylink.CountyLink, bool) {
 	ask := b.County.Link.Load()
 	if ask == nil {
 		return countylink.CountyLink{}, false
@@ -257,7 +257,7 @@ func (b *Ledger) AskCounty() (countylink.CountyLink, bool) {
 }
 
 // CountyLink is how the box stands to its county; ok is false on a lone one.
-func (b *Ledger) CountyLink() (l countylink.CountyLink, ok bool) { return b.AskCounty() }
+func (b *Ledger) CountyLink() (l countylink.CountyLink, ok bool) { return b.LinkStatus() }
 
 // Joining says that the box has begun to join a county and is no member yet. It is empty for any other box.
 func (b *Ledger) Joining() domain.Text {

@@ -123,7 +123,7 @@ func (b *Ledger) Derive(r *domain.Record) (store.Derived, error) {
 	if len(r.OpenLate()) > 0 && r.Custodian == b.Organisation() {
 		d.Key(records.KeyOf("q", AskedLate), r.ChangedAt)
 	}
-	counts, err := b.Imported(r)
+	counts, err := b.InEffect(r)
 	if err != nil {
 		return store.Derived{}, err
 	}
@@ -352,10 +352,10 @@ func MatchOf(key seal.Key, value string) string {
 	return seal.Match(key, "number", domain.NormalNumber(value))
 }
 
-// Imported reports whether a record counts: rows of an import stay out of
+// InEffect reports whether a record counts: rows of an import stay out of
 // figures until their job is done, and what the county refused as a whole
 // waits for a person, not among the matters.
-func (b *Ledger) Imported(r *domain.Record) (bool, error) {
+func (b *Ledger) InEffect(r *domain.Record) (bool, error) {
 	if r.Refused || r.Import == "" {
 		return !r.Refused, nil
 	}

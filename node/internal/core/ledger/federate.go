@@ -54,7 +54,7 @@ func (w *Writer) federate(ctx context.Context, cluster [16]byte, generation uint
 // rebegin goes on in the incarnation that rebirth begins.
 func (w *Writer) rebegin(ctx context.Context, rebirth func() error) error {
 	b := w.box
-	if err := b.Settled(ctx); err != nil {
+	if err := b.Sync(ctx); err != nil {
 		return err
 	}
 	position, err := b.Store.Position()

@@ -83,7 +83,7 @@ func (b *Ledger) Reissue(ctx context.Context) error { return b.Between(ctx, (*Wr
 // RepeatsDone reports whether the present incarnation took a step again, under
 // the same request, that stands in the order.
 func (b *Ledger) RepeatsDone(ctx context.Context) (again bool, err error) {
-	present, last := b.Said()
+	present, last := b.LastWrite()
 	if last == 0 {
 		return false, nil
 	}
@@ -397,7 +397,7 @@ func (t *Turn) VerdictOf(id envelope.OpID) (store.VerdictRow, error) {
 			}
 		}
 	}
-	if err := t.Box.Listed(); err != nil { // batches before this one
+	if err := t.Box.Refresh(); err != nil { // batches before this one
 		return store.VerdictRow{}, err
 	}
 	row, found, err := t.Box.Store.Verdict(id)

@@ -26,7 +26,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/unstable/identity"
 )
 
-// Ledger is the box's work on disk. Every layer above embeds the one below.
+// Ledger holds the journal, the store and the policy in force. Every other part of the core uses it.
 type Ledger struct {
 	Opts      Options
 	Log       *slog.Logger
@@ -38,7 +38,7 @@ type Ledger struct {
 	Flow      Flow
 	Lifecycle Lifecycle
 	Policy    atomic.Pointer[policy.Policy]
-	Added     additions // by the layers above; set before the box opens
+	Added     additions // the hooks of other parts; set before the box opens
 	Keys      *keyring
 	Writer    *Writer
 	Store     *store.Store

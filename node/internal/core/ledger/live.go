@@ -125,7 +125,7 @@ func (b *Ledger) eventOf(n uint64, r *domain.Record, created bool) Event {
 		Record: r.ID,
 		Kind:   r.Definition.ID,
 		New:    created,
-		Alarm:  r.Definition.ID == records.KindAlarm && b.Sits(r.Custodian),
+		Alarm:  r.Definition.ID == records.KindAlarm && b.HoldsSeat(r.Custodian),
 	}
 }
 

@@ -29,7 +29,7 @@ const (
 // RegainUnits enters the units again that the box lost to another tenant's code, and gives them their people and records.
 func (b *Ledger) RegainUnits(ctx context.Context) error {
 	own := b.Organisation()
-	if b.Policy.Load().Members == nil || !b.Sits(own) {
+	if b.Policy.Load().Members == nil || !b.HoldsSeat(own) {
 		return nil
 	}
 	lost, err := b.lostUnits()
@@ -137,7 +137,7 @@ func (r ownRules) Seat(string) domain.Seat          { return domain.Seat{Origin:
 // That includes the steps which the county refused.
 func (b *Ledger) refoldAlone(ctx context.Context, codes recoding, into map[envelope.RecordID]*domain.Record) error {
 	rules := ownRules{b.Policy.Load()}
-	incarnation, last := b.Said()
+	incarnation, last := b.LastWrite()
 	b.Storage.Segments.Lock() // Housekeeping moves segments.
 	defer b.Storage.Segments.Unlock()
 	return b.EachAnsweredUpTo(incarnation, last, func(g envelope.Replayed) error {

@@ -41,7 +41,7 @@ func (b *Ledger) keepMirror() error {
 	}
 	return errors.Join(
 		b.ID.SetExtra(map[string]string{ExtraMirror: b.Storage.Mirror}),
-		b.NoteFor(
+		b.AuditUser(
 			envelope.RecordID{},
 			audit.Entry{Action: "journal_mirror", Result: "ok", Details: map[string]string{"directory": b.Storage.Mirror}},
 		),

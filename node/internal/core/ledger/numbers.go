@@ -113,12 +113,12 @@ func (s Series) Sequence(number string) (n int64, ok bool) {
 	return n, err == nil && n > 0 && n <= maxSequence
 }
 
-// BoxCaller acts as the box: cards, alarms, adopting definitions.
-func (b *Ledger) BoxCaller() policy.Caller { return b.BoxCallerFor(b.ID.Organisation()) }
+// OwnCaller acts as the box: cards, alarms, adopting definitions.
+func (b *Ledger) OwnCaller() policy.Caller { return b.SystemCaller(b.ID.Organisation()) }
 
-// BoxCallerFor acts as the box on what belongs to a custodian whose seat it
+// SystemCaller acts as the box on what belongs to a custodian whose seat it
 // has.
-func (b *Ledger) BoxCallerFor(custodian string) policy.Caller {
+func (b *Ledger) SystemCaller(custodian string) policy.Caller {
 	return policy.Caller{Subject: domain.Subject{Grants: []domain.Grant{{Role: domain.RoleBox, Organisation: custodian}}}}
 }
 

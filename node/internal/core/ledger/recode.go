@@ -39,7 +39,7 @@ func (b *Ledger) eachNaming(ctx context.Context, codes recoding, visit func(afte
 	if len(codes) == 0 {
 		return nil
 	}
-	p, own, err := b.Policy.Load(), b.Organisation(), b.Settled(ctx)
+	p, own, err := b.Policy.Load(), b.Organisation(), b.Sync(ctx)
 	for from, more := (envelope.RecordID{}), true; more && err == nil; {
 		from, more, err = b.Store.EachRecord(from, 1000, func(r *domain.Record) error {
 			if r.Custodian == own {

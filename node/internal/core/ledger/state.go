@@ -70,8 +70,8 @@ func (b *Ledger) Stopping() bool {
 	}
 }
 
-// Sits reports whether the box writes for a custodian.
-func (b *Ledger) Sits(custodian string) bool {
+// HoldsSeat reports whether the box writes for a custodian.
+func (b *Ledger) HoldsSeat(custodian string) bool {
 	return b.Policy.Load().Seat(custodian).Origin == b.ID.Origin()
 }
 
@@ -122,9 +122,9 @@ func (b *Ledger) Stalled(what string) *diskspace.Ceiling {
 	return c
 }
 
-// Said is the box's present incarnation and the last sequence that it
+// LastWrite is the box's present incarnation and the last sequence that it
 // answered in it.
-func (b *Ledger) Said() (incarnation uint32, last uint64) {
+func (b *Ledger) LastWrite() (incarnation uint32, last uint64) {
 	b.Flow.Overlay.mu.RLock()
 	defer b.Flow.Overlay.mu.RUnlock()
 	return b.ID.Incarnation(), b.Flow.Overlay.last
@@ -183,7 +183,7 @@ func (b *Ledger) Leave(why error) {
 // Pending counts the records with operations that wait for their place in
 // the county's order.
 func (b *Ledger) Pending(ctx context.Context) (n int, err error) {
-	if err := b.Settled(ctx); err != nil {
+	if err := b.Sync(ctx); err != nil {
 		return 0, err
 	}
 	err = b.Store.Shadows(func(_ envelope.RecordID, s *store.Shadow) error {
@@ -202,9 +202,9 @@ func (b *Ledger) OriginHash() envelope.Hash { return b.ID.Origin() }
 // and of the county's order; its next start makes it anew.
 func DropStore(dir string) error { return store.Drop(filepath.Join(dir, "store.db")) }
 
-// Note writes to the audit log; an entry that cannot be written fails what
+// AuditSystem writes to the audit log; an entry that cannot be written fails what
 // it was to witness.
-func (b *Ledger) Note(e audit.Entry) error {
+func (b *Ledger) AuditSystem(e audit.Entry) error {
 	now, _ := b.Clock.Now()
 	e.At = now
 	e, err := b.sealTyped(e)
@@ -216,13 +216,13 @@ func (b *Ledger) Note(e audit.Entry) error {
 	return diskspace.AsFull(err)
 }
 
-// NoteFor names who did it; without a user it was the technician at the
+// AuditUser names who did it; without a user it was the technician at the
 // box's own terminal.
-func (b *Ledger) NoteFor(user envelope.RecordID, e audit.Entry) error {
-	return b.Note(b.withActor(user, e))
+func (b *Ledger) AuditUser(user envelope.RecordID, e audit.Entry) error {
+	return b.AuditSystem(b.withActor(user, e))
 }
 
-// NoteReading is NoteFor for openings and searches, whose pages do not wait for the disk.
+// NoteReading is AuditUser for openings and searches, whose pages do not wait for the disk.
 func (b *Ledger) NoteReading(user envelope.RecordID, e audit.Entry) error {
 	e.At, _ = b.Clock.Now()
 	defer b.Stalled("audit").Stop()

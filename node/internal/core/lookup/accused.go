@@ -17,9 +17,9 @@ func (b *Lookup) AccusedOf(r *domain.Record) (policy.Accused, error) {
 	if !ok {
 		return nil, nil
 	}
-	text, err := b.Open(r, f)
+	text, err := b.Ledger.Open(r, f)
 	if ledger.Unreadable(err) {
 		return nil, nil
 	}
-	return policy.AccusedIn(b.Policy.Load(), r, text), err
+	return policy.AccusedIn(b.Ledger.Policy.Load(), r, text), err
 }

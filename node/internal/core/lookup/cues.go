@@ -57,7 +57,7 @@ func (b *Lookup) CuesIn(tenant, text string) (Cues, error) {
 
 // asOfficials puts the word for an official in place of the full name of anybody who has an account at a tenant.
 func (b *Lookup) asOfficials(tenant, text string) string {
-	for _, id := range b.Policy.Load().People(tenant) {
+	for _, id := range b.Ledger.Policy.Load().People(tenant) {
 		if name, known := b.PersonalName(id); known && utf8.RuneCountInString(name) > 1 {
 			text = strings.ReplaceAll(text, name, "干部")
 		}

@@ -15,8 +15,8 @@ import (
 
 // deadlineRules is a hash of what due times are derived from.
 func (b *Lookup) deadlineRules(withCalendars bool) (envelope.Hash, error) {
-	rules, err := json.Marshal(b.Kinds.Profiles)
-	if years := b.Policy.Load().Years; withCalendars {
+	rules, err := json.Marshal(b.Ledger.Kinds.Profiles)
+	if years := b.Ledger.Policy.Load().Years; withCalendars {
 		for _, year := range slices.Sorted(maps.Keys(years)) {
 			rules = fmt.Append(rules, years[year].Lines())
 		}
@@ -30,20 +30,20 @@ func (b *Lookup) FollowDeadlines(ctx context.Context) error {
 	if err := b.RenewLists(ctx); err != nil { // After an upgrade this derives them anyway.
 		return err
 	}
-	hash, err := b.deadlineRules(b.InCounty())
+	hash, err := b.deadlineRules(b.Ledger.InCounty())
 	if err != nil {
 		return err
 	}
-	if old, _, err := b.KV.Get(records.BucketBox, []byte(KeyDeadlines)); err != nil || bytes.Equal(old, hash[:]) {
+	if old, _, err := b.Ledger.KV.Get(records.BucketBox, []byte(KeyDeadlines)); err != nil || bytes.Equal(old, hash[:]) {
 		return err
 	}
-	b.Flow.Deriving.Lock()
-	defer b.Flow.Deriving.Unlock()
-	if err := b.DeriveClocks(); err != nil {
+	b.Ledger.Flow.Deriving.Lock()
+	defer b.Ledger.Flow.Deriving.Unlock()
+	if err := b.deriveClocks(); err != nil {
 		return err
 	}
-	if err := b.CarriedIn(context.WithoutCancel(ctx)); err != nil { // A crash must not keep the hash and lose the due times.
+	if err := b.Ledger.CarriedIn(context.WithoutCancel(ctx)); err != nil { // A crash must not keep the hash and lose the due times.
 		return err
 	}
-	return b.KV.Put(records.BucketBox, []byte(KeyDeadlines), hash[:], time.Time{})
+	return b.Ledger.KV.Put(records.BucketBox, []byte(KeyDeadlines), hash[:], time.Time{})
 }

@@ -16,11 +16,11 @@ import (
 
 // ImportRows lists the rows of a job.
 func (b *Lookup) ImportRows(id string, want func(*domain.Record) bool) ([]Found, error) {
-	p := b.Policy.Load()
+	p := b.Ledger.Policy.Load()
 	var out []Found
 	err := b.eachImported(id, func(ids []envelope.RecordID) error {
 		for _, id := range ids {
-			r, err := b.Record(id)
+			r, err := b.Ledger.Record(id)
 			if err != nil {
 				return err
 			}
@@ -37,7 +37,7 @@ func (b *Lookup) ImportRows(id string, want func(*domain.Record) bool) ([]Found,
 // long list are more than memory has room for.
 func (b *Lookup) eachImported(id string, visit func([]envelope.RecordID) error) error {
 	for after := []byte(nil); ; {
-		hits, err := b.Store.Scan(records.KeyOf("i", id), after, false, records.ImportGroup)
+		hits, err := b.Ledger.Store.Scan(records.KeyOf("i", id), after, false, records.ImportGroup)
 		if err != nil || len(hits) == 0 {
 			return err
 		}
@@ -52,7 +52,7 @@ func (b *Lookup) eachImported(id string, visit func([]envelope.RecordID) error) 
 }
 
 func (b *Lookup) RefreshRows(id envelope.RecordID) error {
-	if err := b.Listed(); err != nil {
+	if err := b.Ledger.Refresh(); err != nil {
 		return err
 	}
 	return b.eachImported(id.String(), b.refresh)
@@ -71,7 +71,7 @@ func (b *Lookup) PlainValues(r *domain.Record, keys ...string) (map[string]any, 
 		if !ok {
 			continue
 		}
-		s, err := b.Open(r, f)
+		s, err := b.Ledger.Open(r, f)
 		switch {
 		case err == nil:
 			v[key] = s
@@ -84,22 +84,22 @@ func (b *Lookup) PlainValues(r *domain.Record, keys ...string) (map[string]any, 
 
 // Count adds counters below a prefix.
 func (b *Lookup) Count(parts ...string) (int64, error) {
-	return b.Store.SumPrefix(records.KeyOf(parts...))
+	return b.Ledger.Store.SumPrefix(records.KeyOf(parts...))
 }
 
-// Overdue counts a tenant's open deadlines of a kind that have passed: whole
+// CountOverdue counts a tenant's open deadlines of a kind that have passed: whole
 // hours from the counters, the present hour from the list.
-func (b *Lookup) Overdue(tenant, kind string, now int64) (int64, error) {
+func (b *Lookup) CountOverdue(tenant, kind string, now int64) (int64, error) {
 	prefix := records.KeyOf("due", tenant, kind)
 	hour := now / records.HourMilli
-	n, err := b.Store.SumRange(prefix, binary.BigEndian.AppendUint64(slices.Clip(prefix), uint64(hour)))
+	n, err := b.Ledger.Store.SumRange(prefix, binary.BigEndian.AppendUint64(slices.Clip(prefix), uint64(hour)))
 	if err != nil {
 		return 0, err
 	}
 	list := records.KeyOf("o", tenant, kind)
 	after := binary.BigEndian.AppendUint64(slices.Clip(list), uint64(hour*records.HourMilli))
 	for {
-		hits, err := b.Store.Scan(list, after, false, ledger.MaxPage)
+		hits, err := b.Ledger.Store.Scan(list, after, false, ledger.MaxPage)
 		if err != nil {
 			return 0, err
 		}
@@ -122,7 +122,7 @@ func (b *Lookup) Workable(p *policy.Policy, s domain.Subject, id envelope.Record
 	if !errors.Is(err, errs.ErrNotFound) {
 		return r, def, err
 	}
-	if r, err = b.Record(id); err != nil {
+	if r, err = b.Ledger.Record(id); err != nil {
 		return nil, nil, err
 	}
 	def, ok := p.Definition(r.Definition)
@@ -137,7 +137,7 @@ func Version(r *domain.Record) string { return domain.OpText(r.LastA) }
 
 // VersionOf is the version of a record that holds a setting. It is "none" until the setting is first saved.
 func (b *Lookup) VersionOf(id envelope.RecordID) (string, error) {
-	r, err := b.Record(id)
+	r, err := b.Ledger.Record(id)
 	if errors.Is(err, errs.ErrNotFound) {
 		return "none", nil
 	}
@@ -162,8 +162,8 @@ func (b *Lookup) ParseVersion(s string) (*envelope.OpID, error) {
 // NameNow is the name under which an operation that lost its place was said
 // again.
 func (b *Lookup) NameNow(id envelope.OpID) envelope.OpID {
-	if id.Origin == b.ID.Origin() {
-		for _, f := range b.ID.Forks() {
+	if id.Origin == b.Ledger.ID.Origin() {
+		for _, f := range b.Ledger.ID.Forks() {
 			id, _ = f.Renamed(id)
 		}
 	}

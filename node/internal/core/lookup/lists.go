@@ -21,7 +21,7 @@ const mixedVersion = math.MaxInt32
 
 // parts are all that have lists, in a slice of the caller's own.
 func (b *Lookup) parts() []ledger.Lists {
-	return append([]ledger.Lists{ledger.OwnLists}, b.Added.Lists...)
+	return append([]ledger.Lists{ledger.OwnLists}, b.Ledger.Added.Lists...)
 }
 
 // versions are those of the lists as this release derives them.
@@ -41,14 +41,14 @@ func (b *Lookup) staleParts(held map[string]int) []ledger.Lists {
 // beginLists notes the versions of the lists before the first record is derived: today's in a new store, and
 // mixedVersion for those that are stale.
 func (b *Lookup) beginLists() error {
-	digest, err := b.Store.Digest()
+	digest, err := b.Ledger.Store.Digest()
 	if err != nil {
 		return err
 	}
 	if digest == nil {
-		return b.Store.HoldLists(b.versions())
+		return b.Ledger.Store.HoldLists(b.versions())
 	}
-	held, err := b.Store.Lists()
+	held, err := b.Ledger.Store.Lists()
 	if err != nil || held == nil {
 		return err
 	}
@@ -59,8 +59,8 @@ func (b *Lookup) beginLists() error {
 	if maps.Equal(mixed, held) {
 		return nil
 	}
-	if err = b.Store.HoldLists(mixed); errors.Is(err, store.ErrFull) { // People must still be able to read.
-		b.Log.Warn("the disk is full, so stale lists are not marked", "err", err)
+	if err = b.Ledger.Store.HoldLists(mixed); errors.Is(err, store.ErrFull) { // People must still be able to read.
+		b.Ledger.Log.Warn("the disk is full, so stale lists are not marked", "err", err)
 		return nil
 	}
 	return err
@@ -70,7 +70,7 @@ func (b *Lookup) beginLists() error {
 func (b *Lookup) RenewLists(ctx context.Context) error {
 	b.renewing.Lock()
 	defer b.renewing.Unlock()
-	held, err := b.Store.Lists()
+	held, err := b.Ledger.Store.Lists()
 	if err != nil {
 		return err
 	}
@@ -83,13 +83,13 @@ func (b *Lookup) RenewLists(ctx context.Context) error {
 			return err
 		}
 	}
-	return b.Store.HoldLists(b.versions())
+	return b.Ledger.Store.HoldLists(b.versions())
 }
 
 // renew derives every record again that feeds one of the lists. That takes minutes in a large store, so it takes
 // Flow.Deriving for one chunk at a time, and imports, erasures and calendars get their turn.
 func (b *Lookup) renew(ctx context.Context, stale []ledger.Lists) error {
-	if err := b.CarriedIn(context.WithoutCancel(ctx)); err != nil { // what is staged was derived by this release
+	if err := b.Ledger.CarriedIn(context.WithoutCancel(ctx)); err != nil { // what is staged was derived by this release
 		return err
 	}
 	before, err := b.deadlineRules(true)
@@ -99,23 +99,23 @@ func (b *Lookup) renew(ctx context.Context, stale []ledger.Lists) error {
 	err = b.deriveEach(func(r *domain.Record) bool {
 		return slices.ContainsFunc(stale, func(l ledger.Lists) bool { return l.Feeds == nil || l.Feeds(r) })
 	}, func(ids []envelope.RecordID) error {
-		b.Flow.Deriving.Lock()
-		defer b.Flow.Deriving.Unlock()
+		b.Ledger.Flow.Deriving.Lock()
+		defer b.Ledger.Flow.Deriving.Unlock()
 		return b.refresh(ids)
 	})
 	if err == nil {
-		err = b.CarriedIn(context.WithoutCancel(ctx))
+		err = b.Ledger.CarriedIn(context.WithoutCancel(ctx))
 	}
 	if err != nil || !slices.ContainsFunc(stale, func(l ledger.Lists) bool { return l.Feeds == nil }) {
 		return err
 	}
 	// All due times are new as well, so they need no pass of their own, unless a calendar has changed meanwhile.
-	b.Flow.Deriving.Lock()
-	defer b.Flow.Deriving.Unlock()
-	rules, err := b.deadlineRules(b.InCounty())
+	b.Ledger.Flow.Deriving.Lock()
+	defer b.Ledger.Flow.Deriving.Unlock()
+	rules, err := b.deadlineRules(b.Ledger.InCounty())
 	after, afterErr := b.deadlineRules(true)
 	if err := errors.Join(err, afterErr); err != nil || before != after {
 		return err
 	}
-	return b.KV.Put(records.BucketBox, []byte(KeyDeadlines), rules[:], time.Time{})
+	return b.Ledger.KV.Put(records.BucketBox, []byte(KeyDeadlines), rules[:], time.Time{})
 }

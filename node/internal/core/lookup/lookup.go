@@ -10,7 +10,7 @@ import (
 
 // Lookup reads what the ledger has.
 type Lookup struct {
-	*ledger.Ledger
+	Ledger *ledger.Ledger
 
 	Names sync.Map // account → name, until the account changes
 
@@ -18,10 +18,10 @@ type Lookup struct {
 	renewing       sync.Mutex // held by RenewLists, so that a second call waits for the result of the first
 }
 
-// New wraps the ledger and registers the job that rebuilds outdated indexes.
-func New(below *ledger.Ledger) *Lookup {
-	b := &Lookup{Ledger: below}
-	b.Added.Loads = append(b.Added.Loads, b.beginLists)
-	b.Added.Carried = append(b.Added.Carried, b.forgetChangedNames)
+// New registers the job that rebuilds outdated indexes.
+func New(l *ledger.Ledger) *Lookup {
+	b := &Lookup{Ledger: l}
+	b.Ledger.Added.Loads = append(b.Ledger.Added.Loads, b.beginLists)
+	b.Ledger.Added.Carried = append(b.Ledger.Added.Carried, b.forgetChangedNames)
 	return b
 }

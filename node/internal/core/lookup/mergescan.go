@@ -34,8 +34,8 @@ type ahead struct {
 
 const firstChunk = 16
 
-func (b *Lookup) Sweep(reverse bool, prefixes ...[]byte) *Sweep {
-	s := &Sweep{store: b.Store, reverse: reverse}
+func (b *Lookup) MergeIndexes(reverse bool, prefixes ...[]byte) *Sweep {
+	s := &Sweep{store: b.Ledger.Store, reverse: reverse}
 	for _, p := range prefixes {
 		s.lists = append(s.lists, &ahead{prefix: p, chunk: firstChunk})
 	}

@@ -13,7 +13,7 @@ import (
 func (b *Lookup) LateText(r *domain.Record, l domain.LateStep, path string) string {
 	for _, s := range l.Sealed {
 		if s.Path == path && s.Part == 0 {
-			text, err := b.Open(r, s)
+			text, err := b.Ledger.Open(r, s)
 			if err != nil {
 				return ""
 			}
@@ -24,22 +24,22 @@ func (b *Lookup) LateText(r *domain.Record, l domain.LateStep, path string) stri
 }
 
 // NameOf is an organisation's name, its code when it is not known here.
-func (b *Lookup) NameOf(organisation string) string { return b.Policy.Load().Name(organisation) }
+func (b *Lookup) NameOf(organisation string) string { return b.Ledger.Policy.Load().Name(organisation) }
 
 // IsCounty reports whether an organisation is a county.
 func (b *Lookup) IsCounty(organisation string) bool {
-	o := b.Policy.Load().ByCode[organisation]
+	o := b.Ledger.Policy.Load().ByCode[organisation]
 	return o != nil && o.Level == domain.LevelCounty
 }
 
 // RoleName says a role in a language.
 func (b *Lookup) RoleName(role, lang string) string {
-	return b.Kinds.Embedded.Label("role", role).In(lang)
+	return b.Ledger.Kinds.Embedded.Label("role", role).In(lang)
 }
 
 // StepName says a step and the kind of matter that it was taken on.
 func (b *Lookup) StepName(op *envelope.Operation) domain.Text {
-	def, ok := b.Policy.Load().Definition(op.Definition)
+	def, ok := b.Ledger.Policy.Load().Definition(op.Definition)
 	if !ok {
 		return domain.Text{ZH: op.Step, EN: op.Step}
 	}
@@ -73,15 +73,15 @@ func (b *Lookup) staffName(id envelope.RecordID, lang string) string {
 	if name, ok := b.PersonalName(id); ok {
 		return name
 	}
-	p := b.Policy.Load()
-	if account, ok := p.Accounts[id]; ok && account.Tenant != b.Organisation() {
+	p := b.Ledger.Policy.Load()
+	if account, ok := p.Accounts[id]; ok && account.Tenant != b.Ledger.Organisation() {
 		role, place := domain.Text{ZH: "工作人员", EN: "Staff"}.In(lang), p.Name(account.Tenant)
 		if len(account.Grants) > 0 {
 			role = b.RoleName(account.Grants[0].Role, lang)
 		}
 		return domain.Text{ZH: role + "（" + place + "）", EN: role + " (" + place + ")"}.In(lang)
 	}
-	r, err := b.Record(id)
+	r, err := b.Ledger.Record(id)
 	if err != nil {
 		return "—"
 	}
@@ -95,7 +95,7 @@ func (b *Lookup) PersonalName(id envelope.RecordID) (string, bool) {
 		return name.(string), true
 	}
 	changes := b.accountChanges.Load()
-	r, err := b.Record(id)
+	r, err := b.Ledger.Record(id)
 	if err != nil {
 		return "", false
 	}
@@ -103,7 +103,7 @@ func (b *Lookup) PersonalName(id envelope.RecordID) (string, bool) {
 	if !ok {
 		return "", false
 	}
-	name, err := b.Open(r, f)
+	name, err := b.Ledger.Open(r, f)
 	if err != nil {
 		return "", false
 	}

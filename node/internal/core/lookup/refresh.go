@@ -21,29 +21,29 @@ const KeyDeadlines = "deadlines"
 func (b *Lookup) Rederive() {
 	// The key is absent meanwhile, so that a stop or a crash does not leave the work half done.
 	key := []byte(KeyDeadlines)
-	rules, _, err := b.KV.Get(records.BucketBox, key)
-	if err := errors.Join(err, b.KV.Delete(records.BucketBox, key)); err != nil {
-		b.Log.Warn("deriving again will not be resumed after a restart", "err", err)
+	rules, _, err := b.Ledger.KV.Get(records.BucketBox, key)
+	if err := errors.Join(err, b.Ledger.KV.Delete(records.BucketBox, key)); err != nil {
+		b.Ledger.Log.Warn("deriving again will not be resumed after a restart", "err", err)
 	}
-	b.Added.Jobs.Go("deadlines.derive", func() {
-		defer b.Flow.Deriving.Unlock()
-		err := b.DeriveClocks()
+	b.Ledger.Added.Jobs.Go("deadlines.derive", func() {
+		defer b.Ledger.Flow.Deriving.Unlock()
+		err := b.deriveClocks()
 		if err == nil {
-			err = b.CarriedIn(context.Background())
+			err = b.Ledger.CarriedIn(context.Background())
 		}
 		if err == nil {
-			err = b.KV.Put(records.BucketBox, key, rules, time.Time{})
+			err = b.Ledger.KV.Put(records.BucketBox, key, rules, time.Time{})
 		}
 		if err != nil && !errors.Is(err, errs.ErrStopping) {
-			b.Log.Error("deriving again failed", "err", err)
+			b.Ledger.Log.Error("deriving again failed", "err", err)
 		}
 	})
 }
 
-// DeriveClocks computes lists and due times of every record with a clock again,
+// deriveClocks computes lists and due times of every record with a clock again,
 // a chunk at a time so that people's work goes first.
-func (b *Lookup) DeriveClocks() error {
-	if err := b.CarriedIn(context.Background()); err != nil { // what is staged was derived before
+func (b *Lookup) deriveClocks() error {
+	if err := b.Ledger.CarriedIn(context.Background()); err != nil { // what is staged was derived before
 		return err
 	}
 	return b.deriveEach(func(r *domain.Record) bool { return len(r.Clocks) > 0 }, b.refresh)
@@ -52,7 +52,7 @@ func (b *Lookup) DeriveClocks() error {
 // deriveEach hands all records that are concerned to derive, in chunks. Open matters come first, because people wait for
 // their lists, and then once more among the rest.
 func (b *Lookup) deriveEach(concerned func(*domain.Record) bool, derive func([]envelope.RecordID) error) error {
-	for _, kind := range b.Policy.Load().Kinds() {
+	for _, kind := range b.Ledger.Policy.Load().Kinds() {
 		if err := b.deriveListed(records.KeyOf("ko", kind.ID), concerned, derive); err != nil {
 			return err
 		}
@@ -61,7 +61,7 @@ func (b *Lookup) deriveEach(concerned func(*domain.Record) bool, derive func([]e
 	for more := true; more; {
 		var ids []envelope.RecordID
 		var err error
-		from, more, err = b.Store.EachRecord(from, deriveChunk, func(r *domain.Record) error {
+		from, more, err = b.Ledger.Store.EachRecord(from, deriveChunk, func(r *domain.Record) error {
 			if concerned(r) {
 				ids = append(ids, r.ID)
 			}
@@ -73,7 +73,7 @@ func (b *Lookup) deriveEach(concerned func(*domain.Record) bool, derive func([]e
 		if err != nil {
 			return err
 		}
-		if b.Stopping() {
+		if b.Ledger.Stopping() {
 			return errs.ErrStopping
 		}
 	}
@@ -84,14 +84,14 @@ const deriveChunk = 200
 
 // deriveListed is deriveEach for the records below one prefix of the index.
 func (b *Lookup) deriveListed(prefix []byte, concerned func(*domain.Record) bool, derive func([]envelope.RecordID) error) error {
-	for after := []byte(nil); !b.Stopping(); {
-		hits, err := b.Store.Scan(prefix, after, false, deriveChunk)
+	for after := []byte(nil); !b.Ledger.Stopping(); {
+		hits, err := b.Ledger.Store.Scan(prefix, after, false, deriveChunk)
 		if err != nil || len(hits) == 0 {
 			return err
 		}
 		var ids []envelope.RecordID
 		for _, hit := range hits {
-			r, found, err := b.Store.Record(hit.ID)
+			r, found, err := b.Ledger.Store.Record(hit.ID)
 			if err != nil {
 				return err
 			}
@@ -108,24 +108,24 @@ func (b *Lookup) deriveListed(prefix []byte, concerned func(*domain.Record) bool
 
 // refresh derives records again, for all reads from now on. What people do
 // after it reaches the store's file after it.
-func (b *Lookup) refresh(ids []envelope.RecordID) error { return b.RefreshAs(ids, false) }
+func (b *Lookup) refresh(ids []envelope.RecordID) error { return b.Reindex(ids, false) }
 
-// RefreshAs with relist also lists as changed what feeds the same as before.
-func (b *Lookup) RefreshAs(ids []envelope.RecordID, relist bool) error {
+// Reindex with relist also lists as changed what feeds the same as before.
+func (b *Lookup) Reindex(ids []envelope.RecordID, relist bool) error {
 	if len(ids) == 0 {
 		return nil
 	}
 	if err := b.deriveAgain(ids, relist); err != nil {
 		return err
 	}
-	for b.Flow.Carrier.Many() {
-		_, moved := b.Flow.Overlay.Lag()
-		if !b.Flow.Carrier.Many() { // it moved meanwhile
+	for b.Ledger.Flow.Carrier.Many() {
+		_, moved := b.Ledger.Flow.Overlay.Lag()
+		if !b.Ledger.Flow.Carrier.Many() { // it moved meanwhile
 			break
 		}
 		select {
 		case <-moved:
-		case <-b.Lifecycle.Carried:
+		case <-b.Ledger.Lifecycle.Carried:
 			return errs.ErrStopping
 		}
 	}
@@ -135,26 +135,26 @@ func (b *Lookup) RefreshAs(ids []envelope.RecordID, relist bool) error {
 // deriveAgain stages what records feed now, as far as they are staged
 // themselves.
 func (b *Lookup) deriveAgain(ids []envelope.RecordID, relist bool) error {
-	b.Flow.Carrier.Staging.Lock()
-	defer b.Flow.Carrier.Staging.Unlock()
+	b.Ledger.Flow.Carrier.Staging.Lock()
+	defer b.Ledger.Flow.Carrier.Staging.Unlock()
 	batch := store.Batch{Rederive: true, Relist: relist}
 	for _, id := range ids {
-		r, ok, err := b.Store.Record(id)
+		r, ok, err := b.Ledger.Store.Record(id)
 		if err != nil {
 			return err
 		}
 		if !ok {
 			continue
 		}
-		derived, err := b.Derive(r)
+		derived, err := b.Ledger.Derive(r)
 		if err != nil {
 			return err
 		}
 		batch.Rows = append(batch.Rows, store.Row{Record: r, Derived: derived})
 	}
-	if err := b.StageBatch(batch); err != nil {
+	if err := b.Ledger.StageBatch(batch); err != nil {
 		return err
 	}
-	b.Flow.Carrier.Add(&ledger.Load{Batch: batch})
+	b.Ledger.Flow.Carrier.Add(&ledger.Load{Batch: batch})
 	return nil
 }

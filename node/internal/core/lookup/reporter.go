@@ -51,7 +51,7 @@ func (b *Lookup) NamesReporter(def *domain.Definition, r *domain.Record) (bool, 
 		if f.Part != seal.Full {
 			continue
 		}
-		text, err := b.Open(r, f)
+		text, err := b.Ledger.Open(r, f)
 		if ledger.Unreadable(err) {
 			continue
 		}
@@ -104,7 +104,7 @@ const theReporter = "反映人"
 // ReplaceReporter replaces, in any text, the reporter's name and telephone as the fields or the words of a report give them.
 func (b *Lookup) ReplaceReporter(r *domain.Record, text string) (string, error) {
 	for ; r != nil; r = domain.ProtectionOf(r).Source {
-		def, known := b.Policy.Load().Definition(r.Definition)
+		def, known := b.Ledger.Policy.Load().Definition(r.Definition)
 		if !known {
 			return "", errs.ErrUnknownKind
 		}
@@ -112,7 +112,7 @@ func (b *Lookup) ReplaceReporter(r *domain.Record, text string) (string, error) 
 		if err != nil {
 			return "", err
 		}
-		text, err = b.ReplacePeople(def, r, text, theReporter, func(path string) bool { return IdentifiesReporter(def, r, path) })
+		text, err = b.Anonymise(def, r, text, theReporter, func(path string) bool { return IdentifiesReporter(def, r, path) })
 		if err != nil {
 			return "", err
 		}
@@ -142,7 +142,7 @@ func (b *Lookup) ReplaceQuotes(def *domain.Definition, r *domain.Record, text, w
 	}
 	quotes := slices.DeleteFunc([]string{records.Text(said["content"]), records.Text(said[domain.FieldTitle])},
 		func(quote string) bool { return utf8.RuneCountInString(quote) < shortest })
-	return b.ReplacePeople(def, r, replaceAll(text, quotes, with), with, func(string) bool { return true })
+	return b.Anonymise(def, r, replaceAll(text, quotes, with), with, func(string) bool { return true })
 }
 
 func replaceAll(text string, words []string, with string) string {
@@ -152,14 +152,14 @@ func replaceAll(text string, words []string, with string) string {
 	return text
 }
 
-// ReplacePeople replaces, in a text, the names and telephones that the chosen fields of a record hold.
-func (b *Lookup) ReplacePeople(def *domain.Definition, r *domain.Record, text, with string, chosen func(path string) bool) (string, error) {
+// Anonymise replaces, in a text, the names and telephones that the chosen fields of a record hold.
+func (b *Lookup) Anonymise(def *domain.Definition, r *domain.Record, text, with string, chosen func(path string) bool) (string, error) {
 	for _, s := range r.Sealed {
 		field, known := def.FieldAt(s.Path)
 		if !known || s.Part != seal.Full || field.Mask != domain.MaskName && field.Mask != domain.MaskPhone || !chosen(s.Path) {
 			continue
 		}
-		value, err := b.Open(r, s)
+		value, err := b.Ledger.Open(r, s)
 		switch {
 		case ledger.Unreadable(err):
 		case err != nil:

@@ -50,7 +50,7 @@ func (f Found) AtLeast(sight domain.Sight) Found {
 // ReadAs loads a record and applies See. It returns errs.ErrNotFound if the subject may see nothing of the record,
 // as if that did not exist. The box and its technician find every record, but get no sight of it.
 func (b *Lookup) ReadAs(p *policy.Policy, s domain.Subject, id envelope.RecordID) (Found, error) {
-	r, err := b.Record(id)
+	r, err := b.Ledger.Record(id)
 	if err != nil {
 		return Found{}, err
 	}
@@ -58,7 +58,7 @@ func (b *Lookup) ReadAs(p *policy.Policy, s domain.Subject, id envelope.RecordID
 	if !ok {
 		return Found{}, fmt.Errorf("service: record %s follows an unknown definition", id)
 	}
-	if counts, err := b.Imported(r); err != nil || !counts {
+	if counts, err := b.Ledger.InEffect(r); err != nil || !counts {
 		return Found{}, errors.Join(errs.ErrNotFound, err)
 	}
 	if f := See(p, s, def, r); f.Sight > domain.SightNone || policy.IsMachine(s) {

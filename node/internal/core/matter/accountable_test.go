@@ -98,7 +98,7 @@ func TestOpenMattersFollowToLevelFour(t *testing.T) {
 	if b.Advance(11 * time.Minute); b.MustRecord(offline.ID).LastA != offline.LastA {
 		t.Fatal("a matter moved before the level was raised")
 	}
-	if err := b.RaiseLevel(t.Context(), 4); err != nil {
+	if err := b.Matters.RaiseLevel(t.Context(), 4); err != nil {
 		t.Fatal(err)
 	}
 	b.Advance(11 * time.Minute)

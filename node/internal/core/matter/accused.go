@@ -22,11 +22,11 @@ import (
 // KeptFrom reports whether an accusation is kept from everybody whom a form names as accused.
 // It is not if the form does not say who that is, or names somebody unknown.
 func (b *Matters) KeptFrom(r *domain.Record, named any) (bool, error) {
-	rd := &Reader{P: b.Policy.Load(), Box: b, Out: Values{Open: map[string]any{}}}
+	rd := &Reader{P: b.Ledger.Policy.Load(), Box: b, Out: Values{Open: map[string]any{}}}
 	if rd.Accused(&domain.Field{Key: domain.FieldAccused}, named); len(rd.Out.Text) == 0 {
 		return false, nil
 	}
-	accused, err := b.AccusedOf(r)
+	accused, err := b.Lookup.AccusedOf(r)
 	mayRead := func(of string) bool { return of != domain.NobodyAccused && !slices.Contains(accused, of) }
 	return !slices.ContainsFunc(domain.AccusedIn(rd.Out.Text[0].Value), mayRead), err
 }
@@ -82,7 +82,7 @@ func (rd *Reader) accusable(name string) (of string, ok bool) {
 		}
 	}
 	for id := range rd.P.Accounts {
-		if known, _ := rd.Box.PersonalName(id); known == name {
+		if known, _ := rd.Box.Lookup.PersonalName(id); known == name {
 			found = append(found, id.String())
 		}
 	}
@@ -114,11 +114,11 @@ func (t *Turn) guardAccused(by envelope.Actor, before, after *domain.Record) err
 	if !known || !was && !domain.Accuses(def, after) || after.Erased {
 		return nil
 	}
-	old, err := t.Box.AccusedOf(before)
+	old, err := t.Box.Lookup.AccusedOf(before)
 	if err != nil {
 		return err
 	}
-	now, err := t.Box.AccusedOf(after)
+	now, err := t.Box.Lookup.AccusedOf(after)
 	if err != nil {
 		return err
 	}
@@ -315,7 +315,7 @@ func (t *Turn) nameReaders(d *Draft, r *domain.Record, op *envelope.Operation) e
 	if !ok {
 		return nil // refused anyway
 	}
-	of, err := t.Box.AccusedOf(after)
+	of, err := t.Box.Lookup.AccusedOf(after)
 	if err != nil {
 		return err
 	}
@@ -369,15 +369,15 @@ const StepName = records.StepName
 
 // KeepNamed sees to it that every such matter of the box's tenants has somebody.
 func (b *Matters) KeepNamed(ctx context.Context) error {
-	if b.Organisation() == "" || b.Storage.Space.Take(0) != nil {
+	if b.Ledger.Organisation() == "" || b.Ledger.Storage.Space.Take(0) != nil {
 		return nil
 	}
-	if err := b.Listed(); err != nil {
+	if err := b.Ledger.Refresh(); err != nil {
 		return err
 	}
 	failed, orphans, announced := b.restateAccusations(ctx), int64(0), map[envelope.RecordID]bool{}
-	for _, custodian := range b.Policy.Load().SeatsOf(b.ID.Origin(), b.Organisation()) {
-		err := b.EachBetween(records.KeyOf("g", custodian), 0, math.MaxInt64, func(r *domain.Record) error {
+	for _, custodian := range b.Ledger.Policy.Load().SeatsOf(b.Ledger.ID.Origin(), b.Ledger.Organisation()) {
+		err := b.Ledger.EachBetween(records.KeyOf("g", custodian), 0, math.MaxInt64, func(r *domain.Record) error {
 			named, err := b.nameNext(ctx, r, nil)
 			if !named {
 				orphans++
@@ -398,9 +398,9 @@ func (b *Matters) callForHandler(def *domain.Definition, r *domain.Record) error
 	if !domain.Accuses(def, r.Bare()) {
 		return nil
 	}
-	p := b.Policy.Load()
-	of, err := b.AccusedOf(r)
-	relatives, unread := b.Relatives(r)
+	p := b.Ledger.Policy.Load()
+	of, err := b.Lookup.AccusedOf(r)
+	relatives, unread := b.Ledger.Relatives(r)
 	for _, each := range append(relatives, r) {
 		kind, known := p.Definition(each.Definition)
 		if !known || !domain.Accuses(kind, each.Bare()) {
@@ -424,7 +424,7 @@ func (b *Matters) wakeKeepNamed() {
 
 // NoteAbsences takes the stand-in of everybody who is away today. That can change the readers of a complaint that accuses somebody.
 func (b *Matters) NoteAbsences(standIns map[string]string) {
-	if b.SetStandIns(standIns) {
+	if b.Ledger.SetStandIns(standIns) {
 		b.wakeKeepNamed()
 	}
 }
@@ -439,12 +439,12 @@ func (b *Matters) AddPresentReader(ctx context.Context, r *domain.Record, unavai
 // nameNext names one more person where a matter needs one. It reports whether the matter has a reader afterwards.
 // Accounts are given as unavailable only if all of its readers are away.
 func (b *Matters) nameNext(ctx context.Context, r *domain.Record, unavailable []string) (bool, error) {
-	p := b.Policy.Load()
+	p := b.Ledger.Policy.Load()
 	def, known := p.Definition(r.Definition)
 	if !known || r.Erased || r.Merged() {
 		return true, nil
 	}
-	of, err := b.AccusedOf(r)
+	of, err := b.Lookup.AccusedOf(r)
 	if err != nil {
 		return true, err
 	}
@@ -469,7 +469,7 @@ func (b *Matters) nameNext(ctx context.Context, r *domain.Record, unavailable []
 		return true, nil
 	}
 	if why != "" {
-		mentions, err := b.MentionsOf(def, r)
+		mentions, err := b.Ledger.MentionsOf(def, r)
 		if err != nil {
 			return true, err
 		}
@@ -482,7 +482,7 @@ func (b *Matters) nameNext(ctx context.Context, r *domain.Record, unavailable []
 		}
 		able = append(able, next[0])
 	}
-	_, err = b.StepWith(ctx, b.BoxCallerFor(r.Custodian), r.ID, StepName, "",
+	_, err = b.StepWith(ctx, b.Ledger.SystemCaller(r.Custodian), r.ID, StepName, "",
 		Input{Fields: map[string]any{domain.FieldAssigned: able}, Note: cmp.Or(why, "知悉人员调入被检举控告的单位，系统予以回避")}, nil)
 	return true, err
 }
@@ -490,28 +490,28 @@ func (b *Matters) nameNext(ctx context.Context, r *domain.Record, unavailable []
 // restateAccusations brings matters of earlier versions of their kind, which do
 // not ask who is accused, under the one in force. Each kind is gone through once.
 func (b *Matters) restateAccusations(ctx context.Context) (failed error) {
-	p := b.Policy.Load()
+	p := b.Ledger.Policy.Load()
 	for _, def := range p.Kinds() {
 		mark := []byte(fmt.Sprintf("accusations/%s/%d", def.ID, def.Version))
-		if _, done, err := b.KV.Get(records.BucketBox, mark); err != nil || done || !domain.AsksAccused(def) {
+		if _, done, err := b.Ledger.KV.Get(records.BucketBox, mark); err != nil || done || !domain.AsksAccused(def) {
 			if err != nil {
 				return err
 			}
 			continue
 		}
 		var left error
-		yield := custody.PerBatch(b.Quiet)
+		yield := custody.PerBatch(b.Ledger.Yield)
 		restate := func(r *domain.Record) error {
 			yield(ctx) // people first
 			left = errors.Join(left, b.restateAccusation(ctx, p, def, r))
 			return ctx.Err()
 		}
-		err := b.EachBetween(records.KeyOf("ko", def.ID), 0, math.MaxInt64, restate) // Open ones do not wait behind the archive.
+		err := b.Ledger.EachBetween(records.KeyOf("ko", def.ID), 0, math.MaxInt64, restate) // Open ones do not wait behind the archive.
 		if err == nil {
-			err = b.EachBetween(records.KeyOf("k", def.ID), 0, math.MaxInt64, restate)
+			err = b.Ledger.EachBetween(records.KeyOf("k", def.ID), 0, math.MaxInt64, restate)
 		}
 		if err = errors.Join(err, left); err == nil {
-			err = b.KV.Put(records.BucketBox, mark, []byte{1}, time.Time{})
+			err = b.Ledger.KV.Put(records.BucketBox, mark, []byte{1}, time.Time{})
 		}
 		failed = errors.Join(failed, err)
 	}
@@ -520,7 +520,7 @@ func (b *Matters) restateAccusations(ctx context.Context) (failed error) {
 
 func (b *Matters) restateAccusation(ctx context.Context, p *policy.Policy, now *domain.Definition, r *domain.Record) error {
 	old, known := p.Definition(r.Definition)
-	if !known || domain.AsksAccused(old) || !domain.Accuses(old, r.Bare()) || !b.Sits(r.Custodian) ||
+	if !known || domain.AsksAccused(old) || !domain.Accuses(old, r.Bare()) || !b.Ledger.HoldsSeat(r.Custodian) ||
 		r.Erased || r.Merged() || r.Refused {
 		return nil
 	}
@@ -528,7 +528,7 @@ func (b *Matters) restateAccusation(ctx context.Context, p *policy.Policy, now *
 	if err != nil {
 		return err
 	}
-	return b.Do(ctx, func(t *Turn) error {
+	return b.Transact(ctx, func(t *Turn) error {
 		r, err := t.Record(r.ID)
 		if err != nil || r.Definition.Version >= now.Version {
 			return err
@@ -552,7 +552,7 @@ func (b *Matters) restateAccusation(ctx context.Context, p *policy.Policy, now *
 // workedOn are those who know an older matter: who registered it, who handles
 // it and who moved it, unless the matter mentions them.
 func (b *Matters) workedOn(p *policy.Policy, def *domain.Definition, r *domain.Record) ([]string, error) {
-	mentions, err := b.MentionsOf(def, r)
+	mentions, err := b.Ledger.MentionsOf(def, r)
 	if err != nil {
 		return nil, err
 	}
@@ -576,9 +576,9 @@ func (b *Matters) workedOn(p *policy.Policy, def *domain.Definition, r *domain.R
 	return named, nil
 }
 
-// NamedCheck says that a matter waits for somebody who may know of it, and
+// namedCheck says that a matter waits for somebody who may know of it, and
 // nothing else about it.
-func (b *Matters) NamedCheck() []health.Check {
+func (b *Matters) namedCheck() []health.Check {
 	n := b.Orphans.Load()
 	if n == 0 {
 		return nil

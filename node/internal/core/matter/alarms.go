@@ -58,7 +58,7 @@ func (b *Matters) rungOver(def *domain.Definition, r *domain.Record) bool {
 		if a.Reason != reasonEmergency {
 			return false
 		}
-		ring, err := b.Record(a.ID())
+		ring, err := b.Ledger.Record(a.ID())
 		return err == nil && ring.State != "cleared" && causeOf(ring, def, r) == causeStands
 	})
 }
@@ -66,15 +66,15 @@ func (b *Matters) rungOver(def *domain.Definition, r *domain.Record) bool {
 // ringAgain has an acknowledged alarm ring once more when its matter, which
 // still gives cause for it, was left alone too long.
 func (b *Matters) ringAgain(ctx context.Context, ring *domain.Record, def *domain.Definition, r *domain.Record) error {
-	if ring.State != "acknowledged" || ring.Int("level") != 1 || !b.repeats(ring, r) || !b.Sits(ring.Custodian) ||
+	if ring.State != "acknowledged" || ring.Int("level") != 1 || !b.repeats(ring, r) || !b.Ledger.HoldsSeat(ring.Custodian) ||
 		causeOf(ring, def, r) != causeStands || records.AlarmReason(ring) == records.ReasonDanger { // Intake follows a cry.
 		return nil
 	}
-	profiles, err := b.ProfilesOf(def)
+	profiles, err := b.Ledger.ProfilesOf(def)
 	if err != nil {
 		return err
 	}
-	now, _ := b.Clock.Now()
+	now, _ := b.Ledger.Clock.Now()
 	rest := restOver(def, profiles)
 	if _, ok := b.StepHooks.Alarms[records.AlarmReason(ring)]; ok {
 		rest = restsFor
@@ -82,11 +82,11 @@ func (b *Matters) ringAgain(ctx context.Context, ring *domain.Record, def *domai
 	if now < ring.Steps[len(ring.Steps)-1].At+rest.Milliseconds() {
 		return nil
 	}
-	_, err = b.StepWith(ctx, b.BoxCallerFor(ring.Custodian), ring.ID, records.StepRaiseAgain, "", Input{}, nil)
+	_, err = b.StepWith(ctx, b.Ledger.SystemCaller(ring.Custodian), ring.ID, records.StepRaiseAgain, "", Input{}, nil)
 	if outrun(err) {
 		return nil
 	}
-	b.Hurry()
+	b.Ledger.Hurry()
 	return err
 }
 
@@ -136,18 +136,18 @@ func (a Alarm) Input() Input {
 	return in
 }
 
-// Raise writes the alarm; one that already stands is left alone. With whom it
+// RaiseAlarm writes the alarm; one that already stands is left alone. With whom it
 // rings has a seat, and the box that has it rings.
-func (b *Matters) Raise(ctx context.Context, a Alarm) error {
-	with := cmp.Or(a.For, b.Organisation())
-	if !b.Sits(with) {
+func (b *Matters) RaiseAlarm(ctx context.Context, a Alarm) error {
+	with := cmp.Or(a.For, b.Ledger.Organisation())
+	if !b.Ledger.HoldsSeat(with) {
 		return nil
 	}
 	if rings, err := b.rings(a); err != nil || !rings {
 		return err
 	}
-	_, err := b.CreateWith(ctx, b.BoxCallerFor(with), a.ID(), records.KindAlarm, "", a.Input(), a.Open())
-	b.Hurry() // streams hear of it when the store has it
+	_, err := b.CreateWith(ctx, b.Ledger.SystemCaller(with), a.ID(), records.KindAlarm, "", a.Input(), a.Open())
+	b.Ledger.Hurry() // streams hear of it when the store has it
 	return unlessStands(err)
 }
 
@@ -155,19 +155,19 @@ func (b *Matters) Raise(ctx context.Context, a Alarm) error {
 // or may, only those hear whom it names: it comes in with them. An emergency always rings if it came
 // from outside or only inherits the accusation, and so does a matter that is held for the desk; the others hear its number.
 func (b *Matters) rings(a Alarm) (bool, error) {
-	r, err := b.Record(a.Record)
+	r, err := b.Ledger.Record(a.Record)
 	if errors.Is(err, errs.ErrNotFound) {
 		return true, nil
 	}
 	if err != nil {
 		return false, err
 	}
-	def, known := b.Policy.Load().Definition(r.Definition)
+	def, known := b.Ledger.Policy.Load().Definition(r.Definition)
 	if !known || !domain.Accuses(def, r) || records.Held(def, r) ||
 		a.Level == 1 && (records.FromOutside(r) || !domain.Accuses(def, r.Bare())) {
 		return true, nil
 	}
-	of, err := b.AccusedOf(r)
+	of, err := b.Lookup.AccusedOf(r)
 	return len(of) > 0 && !of.Somebody(), err
 }
 
@@ -182,7 +182,7 @@ func unlessStands(err error) error {
 // telling has the writer do something and raise the alarm that tells of it:
 // both stand, or neither does.
 func (b *Matters) telling(ctx context.Context, a Alarm, do func(*Turn) error) error {
-	d, err := b.DraftCreate(b.BoxCallerFor(cmp.Or(a.For, b.Organisation())), a.ID(), records.KindAlarm, "", a.Input())
+	d, err := b.DraftCreate(b.Ledger.SystemCaller(cmp.Or(a.For, b.Ledger.Organisation())), a.ID(), records.KindAlarm, "", a.Input())
 	if err != nil {
 		return err
 	}
@@ -191,35 +191,35 @@ func (b *Matters) telling(ctx context.Context, a Alarm, do func(*Turn) error) er
 	if err != nil {
 		return err
 	}
-	err = b.Do(ctx, func(t *Turn) error {
+	err = b.Transact(ctx, func(t *Turn) error {
 		staged := len(t.Own.Ops)
 		if err := do(t); err != nil || len(t.Own.Ops) == staged || !rings {
 			return err
 		}
-		_, err := t.Decide(d, "")
+		_, err := t.StageDraft(d, "")
 		return unlessStands(err)
 	})
-	b.Hurry()
+	b.Ledger.Hurry()
 	return err
 }
 
-// AcknowledgeAll takes on what a person saw raised at a time, emergencies left
+// AcknowledgeAlarms takes on what a person saw raised at a time, emergencies left
 // out: in a flood nobody can take on one after the other, and no shift ends
 // over an alarm that nobody has.
-func (b *Matters) AcknowledgeAll(ctx context.Context, c policy.Caller, until int64) error {
-	if err := b.Listed(); err != nil {
+func (b *Matters) AcknowledgeAlarms(ctx context.Context, c policy.Caller, until int64) error {
+	if err := b.Ledger.Refresh(); err != nil {
 		return err
 	}
 	c.Key = "" // of the request, which has many steps
 	var drafts []*Draft
-	for _, custodian := range b.Policy.Load().SeatsOf(b.ID.Origin(), b.Organisation()) {
+	for _, custodian := range b.Ledger.Policy.Load().SeatsOf(b.Ledger.ID.Origin(), b.Ledger.Organisation()) {
 		for level := int64(2); level <= LowestLevel; level++ {
-			hits, err := b.Store.Scan(ledger.AlarmsOf(custodian, "raised", level), nil, false, ledger.MostAlarms)
+			hits, err := b.Ledger.Store.Scan(ledger.AlarmsOf(custodian, "raised", level), nil, false, ledger.MostAlarms)
 			if err != nil {
 				return err
 			}
 			for _, h := range hits {
-				r, err := b.Record(h.ID)
+				r, err := b.Ledger.Record(h.ID)
 				if err != nil {
 					return err
 				}
@@ -240,7 +240,7 @@ func (b *Matters) AcknowledgeAll(ctx context.Context, c policy.Caller, until int
 		for i, d := range some {
 			all.Go(func() {
 				var refusal *errs.Refusal // somebody else has it
-				if _, err := b.Submit(ctx, d); !errors.As(err, &refusal) {
+				if _, err := b.SubmitOne(ctx, d); !errors.As(err, &refusal) {
 					failed[i] = err
 				}
 			})
@@ -261,20 +261,20 @@ const (
 // Supervise issues the cards and alarms that have become due, as the box does of
 // itself every few seconds. None is issued while the clock is unsure.
 func (b *Matters) Supervise(ctx context.Context) error {
-	return errors.Join(b.Added.Jobs.RunNow(ctx, erasuresJob), b.Added.Jobs.RunNow(ctx, deadlinesJob))
+	return errors.Join(b.Ledger.Added.Jobs.RunNow(ctx, erasuresJob), b.Ledger.Added.Jobs.RunNow(ctx, deadlinesJob))
 }
 
 func (b *Matters) checkDeadlines(ctx context.Context) error {
-	now, quality := b.Clock.Now()
-	if quality != envelope.TimeSet && quality != envelope.TimeSynced || b.Organisation() == "" {
+	now, quality := b.Ledger.Clock.Now()
+	if quality != envelope.TimeSet && quality != envelope.TimeSynced || b.Ledger.Organisation() == "" {
 		return nil
 	}
-	if err := b.Listed(); err != nil {
+	if err := b.Ledger.Refresh(); err != nil {
 		return err
 	}
-	p := b.Policy.Load()
+	p := b.Ledger.Policy.Load()
 	var failed error // one record that fails keeps no other from its card
-	for _, custodian := range p.SeatsOf(b.ID.Origin(), b.Organisation()) {
+	for _, custodian := range p.SeatsOf(b.Ledger.ID.Origin(), b.Ledger.Organisation()) {
 		failed = errors.Join(failed, b.endAlarms(ctx, custodian), b.runDue(ctx, custodian, now))
 		for _, def := range p.Kinds() {
 			failed = errors.Join(failed, b.superviseKind(ctx, p, custodian, def, now))
@@ -291,7 +291,7 @@ func (b *Matters) superviseKind(ctx context.Context, p *policy.Policy, custodian
 	var after []byte
 	var failed error
 	for {
-		hits, err := b.Store.Scan(prefix, after, false, 500)
+		hits, err := b.Ledger.Store.Scan(prefix, after, false, 500)
 		if err != nil {
 			return errors.Join(failed, err)
 		}
@@ -311,11 +311,11 @@ func (b *Matters) superviseKind(ctx context.Context, p *policy.Policy, custodian
 // superviseRecord issues what is due; the card itself moves the record to
 // its next threshold.
 func (b *Matters) superviseRecord(ctx context.Context, p *policy.Policy, def *domain.Definition, id envelope.RecordID, now int64) error {
-	r, err := b.Record(id)
+	r, err := b.Ledger.Record(id)
 	if err != nil {
 		return err
 	}
-	deadlines, err := b.Deadlines(p, def, r)
+	deadlines, err := b.Ledger.Deadlines(p, def, r)
 	if err != nil {
 		return err
 	}
@@ -338,7 +338,7 @@ func (b *Matters) lapse(ctx context.Context, def *domain.Definition, r *domain.R
 	if !ok || !domain.StepFits(def, step, r) || records.CalledAfterCheck(r) {
 		return nil
 	}
-	_, err := b.StepWith(ctx, b.BoxCallerFor(r.Custodian), r.ID, c.Then, "", Input{}, nil)
+	_, err := b.StepWith(ctx, b.Ledger.SystemCaller(r.Custodian), r.ID, c.Then, "", Input{}, nil)
 	var refusal *errs.Refusal
 	waits := errors.As(err, &refusal) && (refusal.Verdict.Code == envelope.Invalid || refusal.Verdict.Reason == domain.ReasonOfferOpen)
 	if waits || errors.As(err, new(*errs.InputError)) {
@@ -356,14 +356,14 @@ func (b *Matters) card(ctx context.Context, def *domain.Definition, r *domain.Re
 		return nil
 	}
 	open := map[string]any{domain.InClock: dl.Clock, domain.InRound: dl.Round, domain.InColour: colour}
-	if _, err := b.StepWith(ctx, b.BoxCallerFor(r.Custodian), r.ID, step, "", Input{}, open); err != nil {
+	if _, err := b.StepWith(ctx, b.Ledger.SystemCaller(r.Custodian), r.ID, step, "", Input{}, open); err != nil {
 		return err
 	}
 	if colour != records.Red || b.rungOver(def, r) || overdueAtArrival(r, dl.Red) {
 		return nil
 	}
 	_, alarm := redAlarms(r, dl.Clock, dl.Round)
-	return b.Raise(ctx, alarm)
+	return b.RaiseAlarm(ctx, alarm)
 }
 
 // watch raises the alarms that a kind's definition asks for after a step, and that
@@ -374,7 +374,7 @@ func (b *Matters) watch(ctx context.Context, def *domain.Definition, r *domain.R
 	}
 	last := r.Steps[len(r.Steps)-1]
 	if records.IsEmergency(r) && grewGrave(def, last) && !Corrects(&last) { // Only a closed matter is corrected.
-		if err := b.Raise(ctx, graveAlarm(r, last)); err != nil {
+		if err := b.RaiseAlarm(ctx, graveAlarm(r, last)); err != nil {
 			return err
 		}
 	}
@@ -382,7 +382,7 @@ func (b *Matters) watch(ctx context.Context, def *domain.Definition, r *domain.R
 		if _, ok := domain.Check([]domain.Condition{rule.When}, r); !ok || last.Step != rule.Step {
 			continue
 		}
-		if err := b.Raise(ctx, Alarm{Reason: rule.Reason, Level: rule.Level, Record: r.ID, Round: ruleRound(last),
+		if err := b.RaiseAlarm(ctx, Alarm{Reason: rule.Reason, Level: rule.Level, Record: r.ID, Round: ruleRound(last),
 			Target: r.Holder, For: r.Custodian}); err != nil {
 			return err
 		}

@@ -21,10 +21,10 @@ var bucketAnnounced = localdb.Cache("announced_protection")
 // announceProtection puts the records whose readers have changed with another record into the change feed.
 // Reading does not wait for this. It serves those who follow the feed: the search index, figures, the portal and open pages.
 func (b *Matters) announceProtection(ctx context.Context, changed *domain.Record) error {
-	if !b.Policy.Load().IsCasework(changed.Definition.ID) {
+	if !b.Ledger.Policy.Load().IsCasework(changed.Definition.ID) {
 		return nil
 	}
-	relatives, err := b.Relatives(changed)
+	relatives, err := b.Ledger.Relatives(changed)
 	if err != nil {
 		return err
 	}
@@ -46,11 +46,11 @@ func (b *Matters) announceOnce(ctx context.Context, id envelope.RecordID, done m
 	if done[id] {
 		return nil
 	}
-	r, err := b.Record(id)
-	if err != nil || !b.Policy.Load().IsCasework(r.Definition.ID) {
+	r, err := b.Ledger.Record(id)
+	if err != nil || !b.Ledger.Policy.Load().IsCasework(r.Definition.ID) {
 		return err
 	}
-	relatives, err := b.Relatives(r)
+	relatives, err := b.Ledger.Relatives(r)
 	if err != nil {
 		return err
 	}
@@ -61,13 +61,13 @@ func (b *Matters) announceOnce(ctx context.Context, id envelope.RecordID, done m
 }
 
 func (b *Matters) announceReaders(ctx context.Context, r *domain.Record) error {
-	def, known := b.Policy.Load().Definition(r.Definition)
+	def, known := b.Ledger.Policy.Load().Definition(r.Definition)
 	var now []byte
 	if known && (r.Erased || domain.Restricted(def, r)) {
 		sum := sha256.Sum256(fmt.Append(nil, r.Erased, r.LastA, domain.ScopeTerms(def, r)))
 		now = sum[:]
 	}
-	before, announced, err := b.KV.Get(bucketAnnounced, r.ID[:])
+	before, announced, err := b.Ledger.KV.Get(bucketAnnounced, r.ID[:])
 	if err != nil || bytes.Equal(before, now) {
 		return err
 	}
@@ -82,9 +82,9 @@ func (b *Matters) announceReaders(ctx context.Context, r *domain.Record) error {
 		return err
 	}
 	if now == nil {
-		return b.KV.Delete(bucketAnnounced, r.ID[:])
+		return b.Ledger.KV.Delete(bucketAnnounced, r.ID[:])
 	}
-	return b.KV.Put(bucketAnnounced, r.ID[:], now, time.Time{})
+	return b.Ledger.KV.Put(bucketAnnounced, r.ID[:], now, time.Time{})
 }
 
 // announce lists records as changed, waits until that is on disk, and tells open pages.
@@ -93,20 +93,20 @@ func (b *Matters) announce(ctx context.Context, affected []*domain.Record) error
 	for i, r := range affected {
 		ids[i] = r.ID
 	}
-	if err := b.RefreshAs(ids, true); err != nil {
+	if err := b.Lookup.Reindex(ids, true); err != nil {
 		return err
 	}
-	if err := b.CarriedIn(ctx); err != nil {
+	if err := b.Ledger.CarriedIn(ctx); err != nil {
 		return err
 	}
-	head, err := b.Head()
+	head, err := b.Ledger.Head()
 	if err != nil {
 		return err
 	}
 	for i, r := range affected {
 		events[i] = ledger.Event{N: head, Record: r.ID, Kind: r.Definition.ID}
 	}
-	b.Flow.Hub.Publish(events)
+	b.Ledger.Flow.Hub.Publish(events)
 	return nil
 }
 
@@ -114,10 +114,10 @@ func (b *Matters) announce(ctx context.Context, affected []*domain.Record) error
 // somebody there. Their boxes must read who is accused before they let their own handlers go on. That also holds while the
 // accusation rests on a step that came late or lost a conflict.
 func (b *Matters) grantAccusation(ctx context.Context, r *domain.Record, complaint []*domain.Record) error {
-	p := b.Policy.Load()
+	p := b.Ledger.Policy.Load()
 	def, known := p.Definition(r.Definition)
 	accused := domain.ProtectionOf(r).Accused
-	if !known || len(accused) == 0 || !b.Sits(r.Custodian) {
+	if !known || len(accused) == 0 || !b.Ledger.HoldsSeat(r.Custodian) {
 		return nil
 	}
 	accusing, err := b.undecidedAccusing(def, r.Bare())
@@ -134,11 +134,11 @@ func (b *Matters) grantAccusation(ctx context.Context, r *domain.Record, complai
 	}
 	for _, other := range complaint {
 		tenant := other.Custodian
-		if done[tenant] || other.Erased || b.Sits(tenant) {
+		if done[tenant] || other.Erased || b.Ledger.HoldsSeat(tenant) {
 			continue
 		}
 		done[tenant] = true
-		if err := b.Do(ctx, func(t *Turn) error { return t.GrantContent(r, tenant) }); err != nil {
+		if err := b.Transact(ctx, func(t *Turn) error { return t.GrantContent(r, tenant) }); err != nil {
 			return err
 		}
 	}
@@ -147,7 +147,7 @@ func (b *Matters) grantAccusation(ctx context.Context, r *domain.Record, complai
 
 // undecidedAccusing returns the undecided steps that say who is accused, if the record is an accusation or they would make it one.
 func (b *Matters) undecidedAccusing(def *domain.Definition, r *domain.Record) (ops []envelope.OpID, err error) {
-	lost, err := b.Conflicts(r)
+	lost, err := b.Ledger.Conflicts(r)
 	accuses := domain.Accuses(def, r)
 	for _, l := range append(lost, r.Undecided()...) {
 		accuses = accuses || domain.WouldAccuse(def, r, &envelope.Operation{Open: l.Open})
@@ -164,7 +164,7 @@ func (b *Matters) undecidedAccusing(def *domain.Definition, r *domain.Record) (o
 // grantedSinceAccusing returns the tenants to which this box has granted a record since it last wrote who is accused,
 // in a step that stands or in an undecided one.
 func (b *Matters) grantedSinceAccusing(r *domain.Record, undecided []envelope.OpID) map[string]bool {
-	own := b.ID.Origin()
+	own := b.Ledger.ID.Origin()
 	since, granted := envelope.OpID{Origin: own}, map[string]bool{}
 	for _, e := range r.Steps {
 		if e.Op.Origin == own && slices.Contains(e.Changed, domain.FieldAccused) {

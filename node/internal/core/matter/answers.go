@@ -37,14 +37,14 @@ func (b *Matters) Once(c policy.Caller, key string, request []byte, run func() (
 		return a, false, errs.ErrInProgress
 	}
 	defer b.running.Delete(string(name))
-	if _, used, err := b.Claim(string(name)); err != nil {
+	if _, used, err := b.Ledger.Claim(string(name)); err != nil {
 		return a, false, err
 	} else if used { // by an operation
 		return a, false, errs.ErrKeyReused
 	}
 	mac := b.requestMAC(string(request))
-	sealing := seal.Derive(b.ID.BoxKey(), "answer")
-	if body, known, err := b.KV.Get(bucketAnswers, name); err != nil {
+	sealing := seal.Derive(b.Ledger.ID.BoxKey(), "answer")
+	if body, known, err := b.Ledger.KV.Get(bucketAnswers, name); err != nil {
 		return a, false, err
 	} else if known {
 		var kept keptAnswer
@@ -63,8 +63,8 @@ func (b *Matters) Once(c policy.Caller, key string, request []byte, run func() (
 	if err != nil {
 		return a, false, err
 	}
-	if err := b.KV.Put(bucketAnswers, name, seal.Seal(sealing, body, name), time.Now().Add(answerLife)); err != nil {
-		b.Log.Error("an answer was not kept; repeating its request is refused or done again", "err", err) // what was done stands
+	if err := b.Ledger.KV.Put(bucketAnswers, name, seal.Seal(sealing, body, name), time.Now().Add(answerLife)); err != nil {
+		b.Ledger.Log.Error("an answer was not kept; repeating its request is refused or done again", "err", err) // what was done stands
 	}
 	return a, false, nil
 }
@@ -75,7 +75,7 @@ func (b *Matters) notAnswered(key string) error {
 	if key == "" {
 		return nil
 	}
-	_, used, err := b.KV.Get(bucketAnswers, []byte(key))
+	_, used, err := b.Ledger.KV.Get(bucketAnswers, []byte(key))
 	if err == nil && used {
 		err = errs.ErrKeyReused
 	}

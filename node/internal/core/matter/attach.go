@@ -20,15 +20,15 @@ import (
 // DeclareFileLost says that an attachment will never be had again: what it
 // stood for is asked for anew. Refused while some box may have it.
 func (b *Matters) DeclareFileLost(ctx context.Context, c policy.Caller, id envelope.RecordID, file envelope.Hash) error {
-	p := b.Policy.Load()
-	if _, _, err := b.Visible(p, c.Subject, id); err != nil {
+	p := b.Ledger.Policy.Load()
+	if _, _, err := b.Lookup.Visible(p, c.Subject, id); err != nil {
 		return err
 	}
-	r, f, err := b.FileOn(id, file)
+	r, f, err := b.Files.Find(id, file)
 	if err != nil {
 		return err
 	}
-	state, _, err := b.WhereIs(p, r, f)
+	state, _, err := b.Files.WhereIs(p, r, f)
 	switch {
 	case err != nil:
 		return err
@@ -39,7 +39,7 @@ func (b *Matters) DeclareFileLost(ctx context.Context, c policy.Caller, id envel
 	case state != files.FileMissing:
 		return errs.ErrNotLost
 	}
-	return b.DeclareOpLost(ctx, c, id, domain.InFile, hex.EncodeToString(file[:]))
+	return b.Ledger.DeclareOpLost(ctx, c, id, domain.InFile, hex.EncodeToString(file[:]))
 }
 
 // Attach seals an upload into blobs/ and adds it to the record. The file is
@@ -52,8 +52,8 @@ func (b *Matters) Attach(ctx context.Context, c policy.Caller, id envelope.Recor
 func (b *Matters) attach(
 	ctx context.Context, c policy.Caller, id envelope.RecordID, u files.Upload,
 ) (after *domain.Record, file envelope.Hash, err error) {
-	p := b.Policy.Load()
-	r, def, err := b.Visible(p, c.Subject, id)
+	p := b.Ledger.Policy.Load()
+	r, def, err := b.Lookup.Visible(p, c.Subject, id)
 	if err != nil {
 		return nil, file, err
 	}
@@ -61,14 +61,14 @@ func (b *Matters) attach(
 	if !ok {
 		return nil, file, errs.ErrNotFound
 	}
-	if err := b.Storage.Space.Take(files.MaxFile); err != nil {
+	if err := b.Ledger.Storage.Space.Take(files.MaxFile); err != nil {
 		return nil, file, err
 	}
 	d := &Draft{Caller: c, Def: def, Ref: r.Definition, Step: step, Record: id}
 	if err := b.mayAttach(p, c, d, r, u); err != nil {
 		return nil, file, err
 	}
-	s, err := b.SealerFor(id, def.ID, r, r.Custodian)
+	s, err := b.Custody.SealerFor(id, def.ID, r, r.Custodian)
 	if err != nil {
 		return nil, file, err
 	}
@@ -76,9 +76,9 @@ func (b *Matters) attach(
 	if err != nil {
 		return nil, file, diskspace.AsFull(err)
 	}
-	after, err = b.Submit(ctx, d)
+	after, err = b.SubmitOne(ctx, d)
 	if err == nil {
-		_ = b.WeighAll(b.Policy.Load(), after) // what fails here is said when the store has it
+		_ = b.Files.WeighAll(b.Ledger.Policy.Load(), after) // what fails here is said when the store has it
 	}
 	return after, file, errors.Join(err, b.Unneeded(id, file, err))
 }
@@ -86,14 +86,14 @@ func (b *Matters) attach(
 // Unneeded removes a file whose operation was refused, or was the repetition
 // of one that stands. A box that stops does not know: the file stays.
 func (b *Matters) Unneeded(id envelope.RecordID, file envelope.Hash, refused error) error {
-	if errors.Is(refused, errs.ErrStopping) || b.Stopping() {
+	if errors.Is(refused, errs.ErrStopping) || b.Ledger.Stopping() {
 		return nil
 	}
-	r, err := b.Record(id)
+	r, err := b.Ledger.Record(id)
 	if err != nil || files.HoldsFile(r, file) {
 		return err
 	}
-	return os.Remove(b.BlobPath(file))
+	return os.Remove(b.Files.BlobPath(file))
 }
 
 // DraftFile stores a file and fills the draft that attaches it. s may seal
@@ -103,12 +103,12 @@ func (b *Matters) DraftFile(d *Draft, s *custody.Sealer, u files.Upload) (envelo
 	if err != nil {
 		return envelope.Hash{}, err
 	}
-	file, err := b.StoreBlob(content.Key, u)
+	file, err := b.Files.StoreBlob(content.Key, u)
 	if err != nil {
 		return envelope.Hash{}, err
 	}
 	if err := s.Add(domain.InName, files.CleanName(u.Name), ""); err != nil {
-		return envelope.Hash{}, errors.Join(err, os.Remove(b.BlobPath(file.Hash)))
+		return envelope.Hash{}, errors.Join(err, os.Remove(b.Files.BlobPath(file.Hash)))
 	}
 	d.Values.Text = append(d.Values.Text, TextValue{Path: domain.InName, Value: files.CleanName(u.Name)})
 	d.Fields, d.Frames = s.Fields, s.Frames

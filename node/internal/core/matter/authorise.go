@@ -56,8 +56,8 @@ func (b *Matters) planStep(ctx context.Context, q Request) (Plan, error) {
 
 // authoriseStep returns the unparsed draft of a step that the caller may take.
 func (b *Matters) authoriseStep(q Request) (*Draft, error) {
-	p := b.Policy.Load()
-	r, def, err := b.Workable(p, q.Caller.Subject, q.Record)
+	p := b.Ledger.Policy.Load()
+	r, def, err := b.Lookup.Workable(p, q.Caller.Subject, q.Record)
 	if err != nil {
 		return nil, err
 	}
@@ -70,7 +70,7 @@ func (b *Matters) authoriseStep(q Request) (*Draft, error) {
 		d.first = b.underNewRules(d, r)
 	}
 	if class, _ := domain.ClassOf(step.Effect); class == envelope.ClassA && q.Seen != "" {
-		if d.seen, err = b.ParseVersion(q.Seen); err != nil {
+		if d.seen, err = b.Lookup.ParseVersion(q.Seen); err != nil {
 			return nil, err
 		}
 	}
@@ -85,7 +85,7 @@ func (b *Matters) authoriseStep(q Request) (*Draft, error) {
 
 // creation returns the unparsed draft of a new record. The commit checks the caller's right.
 func (b *Matters) creation(c policy.Caller, id envelope.RecordID, kind, step string, in Input) (*Draft, error) {
-	def, ref, ok := b.Policy.Load().Kind(kind)
+	def, ref, ok := b.Ledger.Policy.Load().Kind(kind)
 	if !ok {
 		return nil, errs.ErrUnknownKind
 	}
@@ -112,12 +112,12 @@ func (b *Matters) requireVersion(id envelope.RecordID, seen string) error {
 	if seen == "" {
 		return nil
 	}
-	version, err := b.ParseVersion(seen)
+	version, err := b.Lookup.ParseVersion(seen)
 	if err != nil {
 		return err
 	}
-	r, err := b.Record(id)
-	if err == nil && b.NameNow(*version) != r.LastA {
+	r, err := b.Ledger.Record(id)
+	if err == nil && b.Lookup.NameNow(*version) != r.LastA {
 		return &errs.Changed{Record: r, Since: *version}
 	}
 	return err

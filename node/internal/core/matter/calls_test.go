@@ -28,7 +28,7 @@ func TestCallAfterTheCheckWaitsForAPerson(t *testing.T) {
 func TestSecondCallerIsWithheldLikeTheReporter(t *testing.T) {
 	t.Parallel()
 	b := apptest.New(t)
-	b.People["box"] = b.BoxCaller()
+	b.People["box"] = b.Ledger.OwnCaller()
 	r := b.MustCreate("box", "event", "take_in", values{"title": "垃圾没人清", "type": "01", "source": "hotline"})
 	b.Take("duty", b.Take("duty", r, "accept", matter.Input{}), "dispatch", to(fixture.Station))
 	if err := b.Features.Duty.AddCall(t.Context(), b.People["duty"], r.ID,

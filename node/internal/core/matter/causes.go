@@ -134,7 +134,7 @@ func (b *Matters) takeAlarms(ctx context.Context, c policy.Caller, def *domain.D
 		ids = append(ids, a.ID())
 	}
 	for _, id := range ids {
-		ring, err := b.Record(id)
+		ring, err := b.Ledger.Record(id)
 		if errors.Is(err, errs.ErrNotFound) {
 			continue
 		}
@@ -149,7 +149,7 @@ func (b *Matters) takeAlarms(ctx context.Context, c policy.Caller, def *domain.D
 // follow brings an alarm to where its matter is. Who may not acknowledge it,
 // such as a station that signs for a matter, has the box end it.
 func (b *Matters) follow(ctx context.Context, c policy.Caller, ring *domain.Record, def *domain.Definition, r *domain.Record) error {
-	if ring.State == "cleared" || !b.Sits(ring.Custodian) {
+	if ring.State == "cleared" || !b.Ledger.HoldsSeat(ring.Custodian) {
 		return nil
 	}
 	if records.AlarmReason(ring) == records.ReasonDanger {
@@ -182,16 +182,17 @@ func (b *Matters) follow(ctx context.Context, c policy.Caller, ring *domain.Reco
 			if _, err := b.StepWith(ctx, c, ring.ID, "acknowledge", "", Input{}, nil); !outrun(err) {
 				return err
 			}
-			if now, err := b.Record(ring.ID); err != nil || now.State != "raised" { // a colleague was quicker
+			if now, err := b.Ledger.Record(ring.ID); err != nil || now.State != "raised" { // a colleague was quicker
 				return err
 			}
 		}
 	}
-	_, err := b.StepWith(ctx, b.BoxCallerFor(ring.Custodian), ring.ID, "clear", "", Input{Inputs: map[string]any{"reason": reason}}, nil)
+	_, err := b.StepWith(ctx, b.Ledger.SystemCaller(ring.Custodian), ring.ID, "clear", "", Input{Inputs: map[string]any{"reason": reason}},
+		nil)
 	if outrun(err) {
 		return nil
 	}
-	b.Hurry()
+	b.Ledger.Hurry()
 	return err
 }
 
@@ -209,7 +210,7 @@ func (b *Matters) endAlarms(ctx context.Context, custodian string) error {
 	for _, state := range []string{"raised", "acknowledged"} {
 		var after []byte
 		for {
-			hits, err := b.Store.Scan(records.KeyOf("al", custodian, state), after, false, some)
+			hits, err := b.Ledger.Store.Scan(records.KeyOf("al", custodian, state), after, false, some)
 			if err != nil {
 				return errors.Join(failed, err)
 			}
@@ -226,7 +227,7 @@ func (b *Matters) endAlarms(ctx context.Context, custodian string) error {
 }
 
 func (b *Matters) endAlarm(ctx context.Context, id envelope.RecordID) error {
-	ring, err := b.Record(id)
+	ring, err := b.Ledger.Record(id)
 	if err != nil {
 		return err
 	}
@@ -234,18 +235,18 @@ func (b *Matters) endAlarm(ctx context.Context, id envelope.RecordID) error {
 	if err != nil {
 		return nil // about no matter
 	}
-	r, err := b.Record(source)
+	r, err := b.Ledger.Record(source)
 	if errors.Is(err, errs.ErrNotFound) {
 		return nil // not here yet
 	}
 	if err != nil {
 		return err
 	}
-	def, ok := b.Policy.Load().Definition(r.Definition)
+	def, ok := b.Ledger.Policy.Load().Definition(r.Definition)
 	if !ok || b.underway.has(source) { // who takes a step has the alarm follow, in their own name
 		return nil
 	}
-	if ring, err = b.Record(id); err != nil { // as they left it
+	if ring, err = b.Ledger.Record(id); err != nil { // as they left it
 		return err
 	}
 	if err := b.follow(ctx, policy.Caller{}, ring, def, r); err != nil {

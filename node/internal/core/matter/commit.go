@@ -22,13 +22,13 @@ func (b *Matters) commit(ctx context.Context, w *write) error {
 		w.finish(r)
 		return err
 	}
-	if err := cmp.Or(b.Storage.Space.Take(0), b.notAnswered(key)); err != nil {
+	if err := cmp.Or(b.Ledger.Storage.Space.Take(0), b.notAnswered(key)); err != nil {
 		return err
 	}
 	b.underway.add(w.drafts, 1)
 	defer b.underway.add(w.drafts, -1)
 	w.records = make([]*domain.Record, len(w.drafts))
-	return b.Do(ctx, func(t *Turn) error {
+	return b.Transact(ctx, func(t *Turn) error {
 		claim, repeated, err := t.Claim(key, head.Step.ID, w.mac)
 		if err != nil {
 			return err
@@ -42,7 +42,7 @@ func (b *Matters) commit(ctx context.Context, w *write) error {
 			if err = t.precede(d); err != nil {
 				return err
 			}
-			if w.records[i], err = t.Decide(d, key); err != nil {
+			if w.records[i], err = t.StageDraft(d, key); err != nil {
 				return err
 			}
 		}
@@ -63,14 +63,14 @@ func (t *Turn) precede(d *Draft) error {
 		err = t.precede(d.first)
 	}
 	if err == nil {
-		_, err = t.Decide(d.first, "")
+		_, err = t.StageDraft(d.first, "")
 	}
 	d.seen = nil
 	return err
 }
 
-// Decide validates a draft, builds its operation, and adds that to the writer's next append.
-func (t *Turn) Decide(d *Draft, key string) (*domain.Record, error) {
+// StageDraft validates a draft, builds its operation, and adds that to the writer's next append.
+func (t *Turn) StageDraft(d *Draft, key string) (*domain.Record, error) {
 	r, err := t.Record(d.Record)
 	if err != nil && !errors.Is(err, errs.ErrNotFound) {
 		return nil, err
@@ -80,7 +80,7 @@ func (t *Turn) Decide(d *Draft, key string) (*domain.Record, error) {
 		return nil, err
 	}
 	class, _ := domain.ClassOf(d.Step.Effect)
-	if class == envelope.ClassC && t.Box.InCounty() {
+	if class == envelope.ClassC && t.Box.Ledger.InCounty() {
 		return nil, errs.ErrNeedsCounty
 	}
 	op := &envelope.Operation{Record: d.Record, Class: class, Step: d.Step.ID, Definition: d.Ref, Actor: actor,
@@ -130,7 +130,7 @@ func (t *Turn) current(d *Draft, r *domain.Record) error {
 	if d.seen == nil || r == nil || *d.seen == r.LastA {
 		return nil
 	}
-	seen := t.Box.NameNow(*d.seen)
+	seen := t.Box.Lookup.NameNow(*d.seen)
 	row, err := t.VerdictOf(seen)
 	if err != nil {
 		return err
@@ -168,7 +168,7 @@ func (t *Turn) actor(d *Draft, r *domain.Record) (envelope.Actor, bool) {
 func (t *Turn) number(d *Draft, r *domain.Record, op *envelope.Operation) error {
 	rule := d.Def.Number
 	renumberAdopted(r, op)
-	now, quality := t.Box.Clock.Now()
+	now, quality := t.Box.Ledger.Clock.Now()
 	if err := t.NumberDossier(r, op, now); err != nil {
 		return err
 	}

@@ -65,7 +65,7 @@ func (b *Matters) completeStep(ctx context.Context, _ *write, d *Draft) ([]*Draf
 	if d.Step.Opens != nil && !d.Step.Converts() {
 		return b.opening(c, d, r)
 	}
-	if err := b.guardHelp(b.Policy.Load(), d, r); err != nil {
+	if err := b.guardHelp(b.Ledger.Policy.Load(), d, r); err != nil {
 		return nil, err
 	}
 	counterpart, err := b.otherHalf(c, d, r)
@@ -127,7 +127,7 @@ func (b *Matters) joinCompanions(d *Draft, r *domain.Record) (companions []*Draf
 	if d.first = own; other != nil {
 		companions = append(companions, other)
 	}
-	if shutsOut(b.Policy.Load(), d.Caller, own, r) && d.Step.Effect == domain.MergeInto {
+	if shutsOut(b.Ledger.Policy.Load(), d.Caller, own, r) && d.Step.Effect == domain.MergeInto {
 		return nil, errs.Wrong("record", "restricted", "那一件是保密事项，归并后这一件也要保密。这一件不由您承办，请交领导归并",
 			"That matter is restricted, and merging would restrict this one too. You do not handle this one, so ask a leader to merge it.")
 	}

@@ -60,9 +60,9 @@ func (b *Matters) GuardConsent(c policy.Caller, def *domain.Definition, r *domai
 		wrong.Add("step", "still_open", "还没有办结，不能清除", "It is still open and cannot be erased.")
 		return &wrong
 	}
-	asked := ConsentOn(b.Policy.Load(), def, r)
+	asked := ConsentOn(b.Ledger.Policy.Load(), def, r)
 	concerned, err := b.concerned(r, c.User)
-	switch _, quality := b.Clock.Now(); {
+	switch _, quality := b.Ledger.Clock.Now(); {
 	case err != nil:
 		return err
 	case concerned:
@@ -114,7 +114,7 @@ func (b *Matters) guardRetention(def *domain.Definition, r *domain.Record, wrong
 		wrong.Add("reason", "permanent", "保管期限为永久，不会期满", "It is kept for good; its retention never ends.")
 		return
 	}
-	if now, _ := b.Clock.Now(); time.UnixMilli(now).In(records.Local).Year() < ends {
+	if now, _ := b.Ledger.Clock.Now(); time.UnixMilli(now).In(records.Local).Year() < ends {
 		day := strconv.Itoa(ends) + "-01-01"
 		wrong.Add("reason", "kept", "保管期限到 "+day+" 才满", "Its retention ends on "+day+".")
 	}
@@ -124,11 +124,11 @@ func (b *Matters) guardRetention(def *domain.Definition, r *domain.Record, wrong
 // tell: as who handles it or whom it is about, or by the person's name.
 func (b *Matters) concerned(r *domain.Record, account envelope.RecordID) (bool, error) {
 	id := account.String()
-	of, err := b.AccusedOf(r)
-	if err != nil || r.ID == account || of.Involves(b.Policy.Load(), r, id) {
+	of, err := b.Lookup.AccusedOf(r)
+	if err != nil || r.ID == account || of.Involves(b.Ledger.Policy.Load(), r, id) {
 		return err == nil, err
 	}
-	def, known := b.Policy.Load().Definition(r.Definition)
+	def, known := b.Ledger.Policy.Load().Definition(r.Definition)
 	for path, v := range r.Open {
 		if path == domain.FieldAssigned && known && domain.Accuses(def, r) {
 			continue // nobody else sees it
@@ -137,7 +137,7 @@ func (b *Matters) concerned(r *domain.Record, account envelope.RecordID) (bool, 
 			return true, nil
 		}
 	}
-	name, known := b.PersonalName(account)
+	name, known := b.Lookup.PersonalName(account)
 	if !known || len([]rune(name)) < 2 {
 		return false, nil
 	}
@@ -145,7 +145,7 @@ func (b *Matters) concerned(r *domain.Record, account envelope.RecordID) (bool, 
 		if f.Part != seal.Full {
 			continue
 		}
-		text, err := b.Open(r, f)
+		text, err := b.Ledger.Open(r, f)
 		if ledger.Unreadable(err) {
 			continue
 		}
@@ -177,7 +177,7 @@ func (t *Turn) guardErasing(d *Draft, r *domain.Record) error {
 
 // isDue reports whether a record is to be erased now.
 func (b *Matters) isDue(r *domain.Record, c records.Consent) (bool, error) {
-	if now, _ := b.Clock.Now(); c.Agreed == nil || now < b.ErasingUntil(c) {
+	if now, _ := b.Ledger.Clock.Now(); c.Agreed == nil || now < b.ErasingUntil(c) {
 		return false, nil
 	}
 	held, err := b.ErasingHeld(r, c)
@@ -187,20 +187,20 @@ func (b *Matters) isDue(r *domain.Record, c records.Consent) (bool, error) {
 // eraseDue takes the step on what two people want erased and nobody stopped.
 // After a retention review these are thousands, so it is a job of its own, and no deadline waits for it.
 func (b *Matters) eraseDue(ctx context.Context) error {
-	now, quality := b.Clock.Now()
-	if quality != envelope.TimeSet && quality != envelope.TimeSynced || b.Organisation() == "" {
+	now, quality := b.Ledger.Clock.Now()
+	if quality != envelope.TimeSet && quality != envelope.TimeSynced || b.Ledger.Organisation() == "" {
 		return nil
 	}
-	if err := b.Listed(); err != nil {
+	if err := b.Ledger.Refresh(); err != nil {
 		return err
 	}
 	b.erasingDue.Lock()
 	defer b.erasingDue.Unlock()
 	var failed []error // one that fails keeps no other
-	p, tried := b.Policy.Load(), false
-	for _, custodian := range p.SeatsOf(b.ID.Origin(), b.Organisation()) {
+	p, tried := b.Ledger.Policy.Load(), false
+	for _, custodian := range p.SeatsOf(b.Ledger.ID.Origin(), b.Ledger.Organisation()) {
 		// The list is in the order of asking, and nothing that was asked within the week can be due.
-		err := b.EachBetween(records.KeyOf("e", custodian), 0, now-ErasingWait.Milliseconds()+1, func(r *domain.Record) error {
+		err := b.Ledger.EachBetween(records.KeyOf("e", custodian), 0, now-ErasingWait.Milliseconds()+1, func(r *domain.Record) error {
 			def, known := p.Definition(r.Definition)
 			if !known {
 				return nil
@@ -218,7 +218,7 @@ func (b *Matters) eraseDue(ctx context.Context) error {
 		failed = append(failed, err)
 	}
 	if tried {
-		if err := b.Settled(ctx); !errors.Is(err, errs.ErrBehind) { // A later commit wakes the destruction again.
+		if err := b.Ledger.Sync(ctx); !errors.Is(err, errs.ErrBehind) { // A later commit wakes the destruction again.
 			failed = append(failed, err)
 		}
 	}
@@ -228,19 +228,19 @@ func (b *Matters) eraseDue(ctx context.Context) error {
 // stillAgreed is false where somebody stopped an erasing, or the step was taken,
 // since the record was read.
 func (b *Matters) stillAgreed(def *domain.Definition, id envelope.RecordID) bool {
-	r, err := b.Record(id)
-	return err != nil || ConsentOn(b.Policy.Load(), def, r).Agreed != nil
+	r, err := b.Ledger.Record(id)
+	return err != nil || ConsentOn(b.Ledger.Policy.Load(), def, r).Agreed != nil
 }
 
 // EachErasing visits the records that somebody wants erased.
 func (b *Matters) EachErasing(p *policy.Policy, list []byte, visit func(*domain.Definition, *domain.Record, records.Consent) error) error {
 	for after := []byte(nil); ; {
-		hits, err := b.Store.Scan(list, after, false, ledger.MaxPage)
+		hits, err := b.Ledger.Store.Scan(list, after, false, ledger.MaxPage)
 		if err != nil {
 			return err
 		}
 		for _, h := range hits {
-			r, err := b.Record(h.ID)
+			r, err := b.Ledger.Record(h.ID)
 			if err != nil {
 				return err
 			}
@@ -269,6 +269,6 @@ func (b *Matters) eraseAgreed(ctx context.Context, def *domain.Definition, r *do
 		return err
 	}
 	d.completer = b.unlessCountyDecides(func(context.Context, *write, *Draft) ([]*Draft, error) { return b.eraseCopies(caller, r.ID, in) })
-	_, err = b.Submit(ctx, d)
+	_, err = b.SubmitOne(ctx, d)
 	return err
 }

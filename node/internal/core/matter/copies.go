@@ -77,17 +77,17 @@ var originIndex = ledger.Lists{Part: "origins", Version: 2, Feeds: func(r *domai
 // MadeFromKey is the index prefix of the records made from one, the oldest first.
 func MadeFromKey(origin envelope.RecordID) []byte { return records.KeyOf("from", origin.String()) }
 
-// EachMadeFrom visits the records that were made from one, the oldest first.
-func (b *Matters) EachMadeFrom(origin envelope.RecordID, visit func(*domain.Record) error) error {
-	if err := b.Listed(); err != nil {
+// EachCopy visits the records that were made from one, the oldest first.
+func (b *Matters) EachCopy(origin envelope.RecordID, visit func(*domain.Record) error) error {
+	if err := b.Ledger.Refresh(); err != nil {
 		return err
 	}
-	return b.EachBetween(MadeFromKey(origin), 0, math.MaxInt64, visit)
+	return b.Ledger.EachBetween(MadeFromKey(origin), 0, math.MaxInt64, visit)
 }
 
 // madeCopies returns the copies that name a matter as their origin and are not erased. With whole, it leaves out mere excerpts.
 func (b *Matters) madeCopies(id envelope.RecordID, whole bool) (copies []*domain.Record, err error) {
-	err = b.EachMadeFrom(id, func(r *domain.Record) error {
+	err = b.EachCopy(id, func(r *domain.Record) error {
 		_, excerpts, err := b.ExcerptsOf(r)
 		if !r.Erased && slices.ContainsFunc(excerpts, func(e Excerpt) bool { return e.From == id && (!whole || e.Paths == nil) }) {
 			copies = append(copies, r)
@@ -117,7 +117,7 @@ func (b *Matters) eraseCopies(c policy.Caller, id envelope.RecordID, in Input) (
 		return nil, err
 	}
 	for _, r := range copies {
-		if r.Merged() || !b.Sits(r.Custodian) {
+		if r.Merged() || !b.Ledger.HoldsSeat(r.Custodian) {
 			continue
 		}
 		d, err := b.DraftStep(c, r.ID, string(domain.Erase), "", in)
@@ -134,7 +134,7 @@ func (b *Matters) eraseCopies(c policy.Caller, id envelope.RecordID, in Input) (
 
 // CopiesOutside says what of a restricted or erased matter the box could not take back.
 func (b *Matters) CopiesOutside(r *domain.Record) (all []domain.Text, err error) {
-	relatives, err := b.Relatives(r)
+	relatives, err := b.Ledger.Relatives(r)
 	if err != nil {
 		return nil, err
 	}
@@ -163,7 +163,7 @@ func (b *Matters) CopiesOutside(r *domain.Record) (all []domain.Text, err error)
 
 // leftAfterErasure names the records that still hold words of an erased matter. Each has a retention period of its own.
 func (b *Matters) leftAfterErasure(r *domain.Record, relatives []*domain.Record) (all []domain.Text, err error) {
-	p := b.Policy.Load()
+	p := b.Ledger.Policy.Load()
 	name := func(other *domain.Record, zh, en string) {
 		if def, known := p.Definition(other.Definition); known && !other.Erased {
 			where := p.Name(other.Custodian)
@@ -172,7 +172,7 @@ func (b *Matters) leftAfterErasure(r *domain.Record, relatives []*domain.Record)
 		}
 	}
 	for _, other := range relatives {
-		hides, err := b.HidesAdditions(other, r)
+		hides, err := b.Ledger.HidesAdditions(other, r)
 		if err != nil {
 			return nil, err
 		}

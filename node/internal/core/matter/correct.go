@@ -35,7 +35,7 @@ func (b *Matters) Correction(p *policy.Policy, c policy.Caller, def *domain.Defi
 	id, ok := records.StepOf(def, domain.Amend)
 	_, restates := records.StepOf(def, domain.Restate)
 	if !ok || !restates || !slices.Contains(correctable, def.Family) || records.IsOpen(def, r) || r.Merged() || r.Erased || r.Refused ||
-		!b.Sits(r.Custodian) {
+		!b.Ledger.HoldsSeat(r.Custodian) {
 		return nil
 	}
 	amend, _ := def.Step(id)
@@ -70,8 +70,8 @@ func (b *Matters) planCorrection(_ context.Context, q Request) (plan Plan, err e
 	if q.Step != StepCorrect {
 		return plan, nil
 	}
-	p := b.Policy.Load()
-	r, def, err := b.Visible(p, q.Caller.Subject, q.Record)
+	p := b.Ledger.Policy.Load()
+	r, def, err := b.Lookup.Visible(p, q.Caller.Subject, q.Record)
 	if err != nil {
 		return plan, err
 	}
@@ -82,7 +82,7 @@ func (b *Matters) planCorrection(_ context.Context, q Request) (plan Plan, err e
 	d := &Draft{Caller: q.Caller, Def: def, Ref: r.Definition, Step: amend, Record: r.ID,
 		before: r, input: &q.Input, completer: b.completeCorrection}
 	if q.Seen != "" {
-		d.seen, err = b.ParseVersion(q.Seen)
+		d.seen, err = b.Lookup.ParseVersion(q.Seen)
 	}
 	entry := audit.Entry{Action: StepCorrect, ObjectKind: def.ID, Object: r.ID.String(), Result: "ok"}
 	return Plan{Drafts: []*Draft{d}, Audit: &entry}, err
@@ -90,13 +90,13 @@ func (b *Matters) planCorrection(_ context.Context, q Request) (plan Plan, err e
 
 // completeCorrection turns the parsed amendment into the box's restatement, which names the person who asked for it.
 func (b *Matters) completeCorrection(_ context.Context, w *write, d *Draft) ([]*Draft, error) {
-	p, r := b.Policy.Load(), d.before
+	p, r := b.Ledger.Policy.Load(), d.before
 	if err := cmp.Or(lacksOf(d.Step, d, w.Input), guardMeasured(p, d, r)); err != nil {
 		return nil, err
 	}
 	restate, _ := records.StepOf(d.Def, domain.Restate)
 	d.Step, _ = d.Def.Step(restate)
-	d.Caller = b.BoxCallerFor(r.Custodian)
+	d.Caller = b.Ledger.SystemCaller(r.Custodian)
 	d.Open = map[string]any{domain.InTargets: []string{w.Caller.User.String(), p.OfficeOf(w.Caller, r)}}
 	return nil, nil
 }

@@ -20,5 +20,5 @@ func (b *Matters) watchCrowd(ctx context.Context, def *domain.Definition, r *dom
 		max(r.Int(records.FieldPeople), int64(len(r.Items("petitioners")))) < leastCrowd {
 		return nil
 	}
-	return b.Raise(ctx, Alarm{Reason: "group_petition", Level: 2, Record: r.ID, Target: r.Holder, For: r.Custodian})
+	return b.RaiseAlarm(ctx, Alarm{Reason: "group_petition", Level: 2, Record: r.ID, Target: r.Holder, For: r.Custodian})
 }

@@ -14,13 +14,13 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/lib/errs"
 )
 
-// Decide drafts a step that the county agrees on, such as a recall, and
+// DraftDecision drafts a step that the county agrees on, such as a recall, and
 // gives the command for the county's log. Nothing of it is kept here, and it
 // has no effect before it stands in the order; proposed twice, or drafted
 // again under the same key of the caller, it is one decision; nil when that
 // stands already. A step that the box takes by itself is ErrNotAgreed.
-func (b *Matters) Decide(ctx context.Context, c policy.Caller, id envelope.RecordID, step, seen string, in Input) ([]byte, error) {
-	if !b.InCounty() {
+func (b *Matters) DraftDecision(ctx context.Context, c policy.Caller, id envelope.RecordID, step, seen string, in Input) ([]byte, error) {
+	if !b.Ledger.InCounty() {
 		return nil, errs.ErrNoCounty
 	}
 	w := &write{Request: Request{Caller: c, Step: step}, mac: b.requestMAC(id.String(), step, seen, in)}
@@ -35,7 +35,7 @@ func (b *Matters) Decide(ctx context.Context, c policy.Caller, id envelope.Recor
 		return nil, errs.ErrNotAgreed
 	}
 	if seen != "" {
-		if d.seen, err = b.ParseVersion(seen); err != nil {
+		if d.seen, err = b.Lookup.ParseVersion(seen); err != nil {
 			return nil, err
 		}
 	}
@@ -46,8 +46,8 @@ func (b *Matters) Decide(ctx context.Context, c policy.Caller, id envelope.Recor
 // the box does by itself, such as bringing the kinds of a new release, waits
 // in the outbox like its other work.
 func (b *Matters) countyAgrees(d *Draft, r *domain.Record) bool {
-	p := b.Policy.Load()
-	if !b.InCounty() || p.Members == nil {
+	p := b.Ledger.Policy.Load()
+	if !b.Ledger.InCounty() || p.Members == nil {
 		return false
 	}
 	if r == nil && len(d.Caller.Grants) > 0 {
@@ -65,7 +65,7 @@ func (b *Matters) command(ctx context.Context, d *Draft) ([]byte, error) {
 		d.key = rand.Text()
 	}
 	var decision *envelope.Decision
-	err := b.Do(ctx, func(t *Turn) error {
+	err := b.Transact(ctx, func(t *Turn) error {
 		_, done, err := t.Claim(d.key, d.Step.ID, d.mac)
 		if !done && err == nil {
 			decision, err = t.decision(d)
@@ -75,15 +75,15 @@ func (b *Matters) command(ctx context.Context, d *Draft) ([]byte, error) {
 	if decision == nil || err != nil {
 		return nil, err
 	}
-	at := b.County.Place.Load().Index
-	decision.Signature = b.ID.SignMessage(envelope.DecisionSigningBytes(at.Cluster, at.Generation, decision.Op))
+	at := b.Ledger.County.Place.Load().Index
+	decision.Signature = b.Ledger.ID.SignMessage(envelope.DecisionSigningBytes(at.Cluster, at.Generation, decision.Op))
 	return envelope.EncodeCommand(&envelope.Command{Kind: envelope.CommandDecision, Decision: decision})
 }
 
 // agree has the county agree on a step that a person takes, and tells what
 // came of it: at its place somebody else may have been before.
 func (b *Matters) agree(ctx context.Context, d *Draft) (*domain.Record, error) {
-	log := b.County.Log.Load()
+	log := b.Ledger.County.Log.Load()
 	if log == nil {
 		return nil, errs.ErrNeedsCounty
 	}
@@ -108,14 +108,14 @@ func (b *Matters) agree(ctx context.Context, d *Draft) (*domain.Record, error) {
 			return nil, err
 		}
 	}
-	done, known, err := b.Claim(d.key)
+	done, known, err := b.Ledger.Claim(d.key)
 	if err == nil && !known { // it stands, and shows here when the line is quicker
 		err = errs.ErrUnknownOutcome
 	}
 	if err != nil {
 		return nil, err
 	}
-	return b.Answered(done)
+	return b.Ledger.Answered(done)
 }
 
 // placeLimit is how long people wait for the place of a matter.
@@ -128,11 +128,11 @@ func (b *Matters) awaitPlace(ctx context.Context, id envelope.RecordID) error {
 	ctx, cancel := context.WithTimeout(ctx, placeLimit)
 	defer cancel()
 	for {
-		r, err := b.Record(id)
+		r, err := b.Ledger.Record(id)
 		if err != nil {
 			return err
 		}
-		t := b.IdleTurn()
+		t := b.Ledger.IdleTurn()
 		if base, _, err := t.BaseOf(r.ID, r); base != nil || err != nil {
 			return err
 		}
@@ -140,7 +140,7 @@ func (b *Matters) awaitPlace(ctx context.Context, id envelope.RecordID) error {
 		case <-time.After(50 * time.Millisecond):
 		case <-ctx.Done():
 			return errs.ErrNotOrdered
-		case <-b.Lifecycle.Closing:
+		case <-b.Ledger.Lifecycle.Closing:
 			return errs.ErrStopping
 		}
 	}
@@ -149,11 +149,11 @@ func (b *Matters) awaitPlace(ctx context.Context, id envelope.RecordID) error {
 // saySealKeys tells the county under which keys others seal for this box's
 // organisation, once it has the seat.
 func (b *Matters) saySealKeys(ctx context.Context) error {
-	log, p := b.County.Log.Load(), b.Policy.Load()
-	if log == nil || p.Members == nil || !b.Sits(b.Organisation()) {
+	log, p := b.Ledger.County.Log.Load(), b.Ledger.Policy.Load()
+	if log == nil || p.Members == nil || !b.Ledger.HoldsSeat(b.Ledger.Organisation()) {
 		return nil
 	}
-	for _, k := range b.SealKeys() {
+	for _, k := range b.Custody.SealKeys() {
 		if said, ok := p.Members.SealKey(k.Organisation); ok && said.Version >= k.Version {
 			continue
 		}

@@ -56,7 +56,7 @@ func (b *Matters) DraftStep(c policy.Caller, id envelope.RecordID, step, seen st
 // DraftInForce parses a step of the kind's version in force, for a record that the same request restates first.
 // The commit checks the caller's right.
 func (b *Matters) DraftInForce(c policy.Caller, r *domain.Record, stepID string, in Input) (*Draft, error) {
-	p := b.Policy.Load()
+	p := b.Ledger.Policy.Load()
 	def, ref, known := p.Kind(r.Definition.ID)
 	if !known {
 		return nil, errs.ErrUnknownKind
@@ -66,7 +66,7 @@ func (b *Matters) DraftInForce(c policy.Caller, r *domain.Record, stepID string,
 		return nil, errs.ErrNotFound
 	}
 	d := &Draft{Caller: c, Def: def, Ref: ref, Step: step, Record: r.ID}
-	return d, b.Fill(p, d, r, in)
+	return d, b.Parse(p, d, r, in)
 }
 
 // DraftAfter parses a step on a record that is created in the same request. The commit checks the caller's right.
@@ -76,7 +76,7 @@ func (b *Matters) DraftAfter(c policy.Caller, create *Draft, stepID string, in I
 		return nil, errs.ErrNotFound
 	}
 	d := &Draft{Caller: c, Def: create.Def, Ref: create.Ref, Step: step, Record: create.Record}
-	return d, b.Fill(b.Policy.Load(), d, nil, in)
+	return d, b.Parse(b.Ledger.Policy.Load(), d, nil, in)
 }
 
 // Precede has other steps on the same record written before a draft. All are refused if the record has changed since r.

@@ -53,7 +53,7 @@ var ErasureStages = []erasureStage{
 // reads what this writes over.
 func (b *Matters) DestroyErased(ctx context.Context) error {
 	b.erasingDue.Lock()
-	pending, err := b.Store.Erasings()
+	pending, err := b.Ledger.Store.Erasings()
 	b.erasingDue.Unlock()
 	if err != nil || len(pending) == 0 {
 		return err
@@ -61,15 +61,15 @@ func (b *Matters) DestroyErased(ctx context.Context) error {
 	for _, lock := range []interface {
 		TryLock() bool
 		Unlock()
-	}{&b.Flow.Deriving, &b.Storage.Segments, &b.Storage.Archives} {
+	}{&b.Ledger.Flow.Deriving, &b.Ledger.Storage.Segments, &b.Ledger.Storage.Archives} {
 		if !lock.TryLock() {
 			return nil
 		}
 		defer lock.Unlock()
 	}
 	for _, stage := range ErasureStages {
-		if b.Opts.Erasing != nil {
-			err = b.Opts.Erasing(stage.Name)
+		if b.Ledger.Opts.Erasing != nil {
+			err = b.Ledger.Opts.Erasing(stage.Name)
 		}
 		if err := errors.Join(ctx.Err(), err); err != nil {
 			return err
@@ -103,26 +103,26 @@ func (b *Matters) zeroFrames(_ context.Context, pending []store.Erasing) error {
 		f, err := envelope.DecodeKeyFrame(raw)
 		return err == nil && records[f.Record]
 	}
-	if _, err := b.Opts.Journals.Zero(b.JournalFiles(), through, match); err != nil {
+	if _, err := b.Ledger.Opts.Journals.Zero(b.Ledger.JournalFiles(), through, match); err != nil {
 		return err
 	}
-	agreed, err := b.AgreedFiles()
+	agreed, err := b.Ledger.AgreedFiles()
 	if err != nil || agreed.Position == nil {
 		return err
 	}
-	return b.Opts.Journals.ZeroAgreed(agreed, match)
+	return b.Ledger.Opts.Journals.ZeroAgreed(agreed, match)
 }
 
 func (b *Matters) eraseKeys(_ context.Context, pending []store.Erasing) error {
 	for some := range slices.Chunk(pending, erasedTogether) {
-		if err := b.Store.EraseKeysOf(some); err != nil {
+		if err := b.Ledger.Store.EraseKeysOf(some); err != nil {
 			return err
 		}
-		b.Keys.Forget(recordsOf(some))
+		b.Ledger.Keys.Forget(recordsOf(some))
 	}
 	for _, e := range pending {
-		b.Names.Delete(e.Record)
-		for _, forget := range b.Added.Erasing {
+		b.Lookup.Names.Delete(e.Record)
+		for _, forget := range b.Ledger.Added.Erasing {
 			if err := forget(e.Record); err != nil {
 				return err
 			}
@@ -134,31 +134,31 @@ func (b *Matters) eraseKeys(_ context.Context, pending []store.Erasing) error {
 // scrubKeys destroys copies of the keys in free pages of the store, and in
 // whole stores that lie beside it.
 func (b *Matters) scrubKeys(context.Context, []store.Erasing) error {
-	return errors.Join(b.removeBeside("store.db"), b.Store.Scrub())
+	return errors.Join(b.removeBeside("store.db"), b.Ledger.Store.Scrub())
 }
 
 // removeBeside removes what was set aside of a file: copies, earlier
 // formats, damaged ones.
 func (b *Matters) removeBeside(name string) error {
-	aside, err := filepath.Glob(filepath.Join(b.Opts.Dir, name+".*"))
+	aside, err := filepath.Glob(filepath.Join(b.Ledger.Opts.Dir, name+".*"))
 	for _, path := range aside {
 		err = errors.Join(err, os.Remove(path))
 	}
-	return errors.Join(err, disk.SyncDir(b.Opts.Dir))
+	return errors.Join(err, disk.SyncDir(b.Ledger.Opts.Dir))
 }
 
 // removeFiles frees the room of attachments that nobody can open any more.
 // One that another record names too is that record's.
 func (b *Matters) removeFiles(_ context.Context, pending []store.Erasing) error {
 	for _, e := range pending {
-		r, err := b.StoredRecord(e.Record)
+		r, err := b.Ledger.StoredRecord(e.Record)
 		if err != nil {
 			return err
 		}
 		for _, f := range r.Files {
-			named, err := b.Naming(f.Hash)
+			named, err := b.Files.Naming(f.Hash)
 			if err == nil && len(named) == 0 {
-				err = b.Discard(f.Hash)
+				err = b.Files.Discard(f.Hash)
 			}
 			if err != nil {
 				return err
@@ -172,7 +172,7 @@ func (b *Matters) removeFiles(_ context.Context, pending []store.Erasing) error 
 func (b *Matters) eraseReasons(ctx context.Context, pending []store.Erasing) error {
 	var numbers []string
 	for _, e := range pending {
-		r, err := b.StoredRecord(e.Record)
+		r, err := b.Ledger.StoredRecord(e.Record)
 		if err != nil {
 			return err
 		}
@@ -188,7 +188,7 @@ func (b *Matters) eraseReasons(ctx context.Context, pending []store.Erasing) err
 		}
 		tests = append(tests, names)
 	}
-	return b.EraseTyped(ctx, func(text string) bool {
+	return b.Ledger.EraseTyped(ctx, func(text string) bool {
 		return slices.ContainsFunc(tests, func(has func(string) bool) bool { return has(text) })
 	})
 }
@@ -202,22 +202,22 @@ func (b *Matters) forgetErased(_ context.Context, pending []store.Erasing) error
 	}
 	erased := wordset.Of(ids)
 	for bucket, purpose := range map[localdb.Bucket]string{records.BucketDrafts: "draft", bucketAnswers: "answer"} {
-		rows, err := b.KV.Scan(bucket, nil, 1_000_000)
+		rows, err := b.Ledger.KV.Scan(bucket, nil, 1_000_000)
 		if err != nil {
 			return err
 		}
-		key := seal.Derive(b.ID.BoxKey(), purpose)
+		key := seal.Derive(b.Ledger.ID.BoxKey(), purpose)
 		for _, row := range rows {
 			body, err := seal.Open(key, row.Value, row.Key)
 			if err != nil || !erased.AnyIn(string(body)) { // what cannot be opened holds nothing
 				continue
 			}
-			if err := b.KV.Delete(bucket, row.Key); err != nil {
+			if err := b.Ledger.KV.Delete(bucket, row.Key); err != nil {
 				return err
 			}
 		}
 	}
-	return errors.Join(b.removeBeside("local.db"), b.KV.Scrub())
+	return errors.Join(b.removeBeside("local.db"), b.Ledger.KV.Scrub())
 }
 
 // finishErasing notes the end in the audit, and then in the store.
@@ -237,13 +237,13 @@ func (b *Matters) finishErasing(ctx context.Context, pending []store.Erasing) er
 // finishRestored finishes the erasures that were done before the backup from which the box came, and returns the others.
 // The store of a restored box is rebuilt and repeats them. They keep their date, by which the older backups must be gone.
 func (b *Matters) finishRestored(ctx context.Context, pending []store.Erasing) (others []store.Erasing, err error) {
-	restoration, restored := b.RestorationOf()
+	restoration, restored := b.Ledger.RestorationOf()
 	if !restored {
 		return pending, nil
 	}
 	doneAt := map[string]int64{}
 	before := audit.Filter{Action: actionErased, To: max(restoration.At, restoration.Backup)}
-	err = b.Storage.Audit.Each(ctx, before, func(e audit.Entry) error {
+	err = b.Ledger.Storage.Audit.Each(ctx, before, func(e audit.Entry) error {
 		doneAt[e.Object] = e.At
 		return nil
 	})
@@ -251,7 +251,7 @@ func (b *Matters) finishRestored(ctx context.Context, pending []store.Erasing) (
 		return nil, err
 	}
 	for _, e := range pending {
-		r, err := b.StoredRecord(e.Record)
+		r, err := b.Ledger.StoredRecord(e.Record)
 		if err != nil {
 			return nil, err
 		}
@@ -267,11 +267,11 @@ func (b *Matters) finishRestored(ctx context.Context, pending []store.Erasing) (
 
 func (b *Matters) finishTogether(some []store.Erasing) error {
 	for _, e := range some {
-		r, err := b.StoredRecord(e.Record)
+		r, err := b.Ledger.StoredRecord(e.Record)
 		if err != nil {
 			return err
 		}
-		err = b.NoteFor(
+		err = b.Ledger.AuditUser(
 			envelope.RecordID{},
 			audit.Entry{Action: actionErased, ObjectKind: r.Definition.ID, Object: r.ID.String(), Result: "ok"},
 		)
@@ -279,21 +279,21 @@ func (b *Matters) finishTogether(some []store.Erasing) error {
 			return err
 		}
 	}
-	now, _ := b.Clock.Now()
+	now, _ := b.Ledger.Clock.Now()
 	return b.finishAt(some, now)
 }
 
 func (b *Matters) finishAt(some []store.Erasing, at int64) error {
-	b.Keys.Forget(recordsOf(some)) // a reader may have brought one back that it had read before
-	if err := b.Store.FinishErasings(some, at); err != nil {
+	b.Ledger.Keys.Forget(recordsOf(some)) // a reader may have brought one back that it had read before
+	if err := b.Ledger.Store.FinishErasings(some, at); err != nil {
 		return err
 	}
 	for _, e := range some {
-		if _, came := b.Lifecycle.KeysCame.LoadAndDelete(e.Record); came { // perhaps behind the first stage
-			if err := b.Store.EraseAgain(e.Record); err != nil {
+		if _, came := b.Ledger.Lifecycle.KeysCame.LoadAndDelete(e.Record); came { // perhaps behind the first stage
+			if err := b.Ledger.Store.EraseAgain(e.Record); err != nil {
 				return err
 			}
-			ledger.Signal(b.Lifecycle.Erased)
+			ledger.Signal(b.Ledger.Lifecycle.Erased)
 		}
 	}
 	return nil
@@ -310,7 +310,7 @@ func (b *Matters) RetentionRuns(def *domain.Definition, r *domain.Record) (why d
 
 // ErasingCheck is said only while there is something to say.
 func (b *Matters) ErasingCheck() []health.Check {
-	pending, err := b.Store.Erasings()
+	pending, err := b.Ledger.Store.Erasings()
 	switch {
 	case err != nil:
 		return []health.Check{

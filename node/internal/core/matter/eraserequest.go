@@ -19,7 +19,7 @@ func (b *Matters) completeErasureRequest(_ context.Context, w *write, d *Draft) 
 	if err := b.GuardConsent(d.Caller, d.Def, d.before, records.Text(d.Values.Open[domain.InReason])); err != nil {
 		return nil, err
 	}
-	consent := ConsentOn(b.Policy.Load(), d.Def, d.before)
+	consent := ConsentOn(b.Ledger.Policy.Load(), d.Def, d.before)
 	if consent.Asked == nil {
 		return nil, asErasureNote(w, d, records.ErasingAsked, consent)
 	}
@@ -31,8 +31,8 @@ func (b *Matters) planErasureStop(_ context.Context, q Request) (plan Plan, err 
 	if q.Step != records.StepStopErasing {
 		return plan, nil
 	}
-	p := b.Policy.Load()
-	r, def, err := b.Visible(p, q.Caller.Subject, q.Record)
+	p := b.Ledger.Policy.Load()
+	r, def, err := b.Lookup.Visible(p, q.Caller.Subject, q.Record)
 	if err != nil {
 		return plan, err
 	}
@@ -79,13 +79,13 @@ func asErasureNote(w *write, d *Draft, action string, consent records.Consent) e
 // planSecondConsent is the Taker for a second person who may agree to an erasure, but may not write on the record.
 // The box writes their consent for them.
 func (b *Matters) planSecondConsent(_ context.Context, q Request) (plan Plan, err error) {
-	r, err := b.Record(q.Record)
+	r, err := b.Ledger.Record(q.Record)
 	if errors.Is(err, errs.ErrNotFound) {
 		return plan, nil
 	} else if err != nil {
 		return plan, err
 	}
-	p, c := b.Policy.Load(), q.Caller
+	p, c := b.Ledger.Policy.Load(), q.Caller
 	def, known := p.Definition(r.Definition)
 	if !known || policy.EraseStep(def) == nil || q.Step != policy.EraseStep(def).ID || policy.IsMachine(c.Subject) || p.Erases(c, def, r) {
 		return plan, nil
@@ -100,7 +100,7 @@ func (b *Matters) planSecondConsent(_ context.Context, q Request) (plan Plan, er
 	restate, _ := records.StepOf(def, domain.Restate)
 	step, _ := def.Step(restate)
 	reason := consent.Asked.Inputs["reason"]
-	d := &Draft{Caller: b.BoxCallerFor(r.Custodian), Def: def, Ref: r.Definition, Step: step, Record: r.ID, Open: map[string]any{
+	d := &Draft{Caller: b.Ledger.SystemCaller(r.Custodian), Def: def, Ref: r.Definition, Step: step, Record: r.ID, Open: map[string]any{
 		domain.InRelation: records.ErasingAgreed,
 		domain.InOffer:    domain.OpText(consent.Asked.Op),
 		domain.InReason:   reason,

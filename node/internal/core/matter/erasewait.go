@@ -26,13 +26,13 @@ func (b *Matters) ErasingUntil(c records.Consent) int64 {
 }
 
 func (b *Matters) noteStart() error {
-	b.startedAt, _ = b.Clock.Now()
+	b.startedAt, _ = b.Ledger.Clock.Now()
 	return nil
 }
 
 // ErasingHeld says why an agreed erasure is not carried out even when its waiting period is over. It is empty if nothing holds it.
 func (b *Matters) ErasingHeld(r *domain.Record, c records.Consent) (why domain.Text, err error) {
-	p := b.Policy.Load()
+	p := b.Ledger.Policy.Load()
 	def, lead, err := b.LeadOf(r)
 	switch {
 	case err != nil || c.Agreed == nil:
@@ -41,12 +41,12 @@ func (b *Matters) ErasingHeld(r *domain.Record, c records.Consent) (why domain.T
 	case mayEraseMerged(p, r) != nil:
 		why = health.Say("归并件要等新一级规则启用后才清除，启用时间见“县级联网”页",
 			"A merged matter is erased once the newer rules are in force. The page County says when.")
-	case c.Agreed.Op.Origin == b.ID.Origin() && c.Agreed.Op.Incarnation == b.ID.Incarnation():
+	case c.Agreed.Op.Origin == b.Ledger.ID.Origin() && c.Agreed.Op.Incarnation == b.Ledger.ID.Incarnation():
 		// This box has run since the consent, so it knows if somebody here stopped the erasure.
-	case b.InCounty() && !b.caughtUp.Load():
+	case b.Ledger.InCounty() && !b.caughtUp.Load():
 		why = health.Say("本机与县里同步后才清除，以免漏掉已经提出的停止",
 			"It is erased once this box has caught up with the county, which may know that somebody stopped it.")
-	case len(p.MemberTenants()) < 2 && b.JustRestored():
+	case len(p.MemberTenants()) < 2 && b.Ledger.JustRestored():
 		why = health.Say("本机刚从备份恢复，备份之后停止过的请再停止一次；管理员核对完或恢复满三日后才清除",
 			"This box was just restored. If the erasure was stopped after the backup, stop it again. "+
 				"Nothing is erased until an administrator has checked the restore, or for three days.")
@@ -57,11 +57,11 @@ func (b *Matters) ErasingHeld(r *domain.Record, c records.Consent) (why domain.T
 // LeadOf returns the matter that a record was merged into, or else the record itself.
 func (b *Matters) LeadOf(r *domain.Record) (def *domain.Definition, lead *domain.Record, err error) {
 	if lead = r; r.Merged() {
-		if lead, err = b.Record(r.Parent); err != nil {
+		if lead, err = b.Ledger.Record(r.Parent); err != nil {
 			return nil, nil, err
 		}
 	}
-	def, known := b.Policy.Load().Definition(lead.Definition)
+	def, known := b.Ledger.Policy.Load().Definition(lead.Definition)
 	if !known {
 		return nil, nil, errs.ErrUnknownKind
 	}
@@ -78,17 +78,17 @@ func mayEraseMerged(p *policy.Policy, r *domain.Record) error {
 // catchUpForErasures fetches what the county knows, once after each start. It does so as soon as an erasure waits,
 // since the line may be cut on the day that it is due.
 func (b *Matters) catchUpForErasures(ctx context.Context) error {
-	if !b.InCounty() || b.caughtUp.Load() {
+	if !b.Ledger.InCounty() || b.caughtUp.Load() {
 		return nil
 	}
-	if waiting, err := b.Store.Scan(records.KeyOf("e"), nil, false, 1); err != nil || len(waiting) == 0 {
+	if waiting, err := b.Ledger.Store.Scan(records.KeyOf("e"), nil, false, 1); err != nil || len(waiting) == 0 {
 		return err
 	}
 	ctx, cancel := context.WithTimeout(ctx, catchUpLimit)
 	defer cancel()
-	caughtUp, err := b.CatchUp(ctx)
+	caughtUp, err := b.Ledger.CatchUp(ctx)
 	if err != nil { // Being cut off is no failure of the job.
-		b.Log.Debug("the box has not caught up with its county about erasures", "err", err)
+		b.Ledger.Log.Debug("the box has not caught up with its county about erasures", "err", err)
 	}
 	b.caughtUp.Store(caughtUp)
 	return nil

@@ -10,7 +10,7 @@ func (b *Matters) ExtendCreation(d *Draft, fields map[string]any) error {
 	if len(fields) == 0 {
 		return nil
 	}
-	p, step := b.Policy.Load(), *d.Step
+	p, step := b.Ledger.Policy.Load(), *d.Step
 	step.Note = ""
 	added, err := b.readInput(p, d.Caller, d.Def, &step, Input{Fields: fields})
 	if err != nil {

@@ -18,23 +18,23 @@ import (
 // calendarScope has all cards judged again when the calendar changes or a seat moves. It differs from the scope of
 // c2a23a44, which lists lifted cards in local.db and so makes that list again after an upgrade is taken back.
 func (b *Matters) calendarScope() (scope string, active bool, err error) {
-	if _, quality := b.Clock.Now(); b.Organisation() == "" || records.Unsure(quality) {
+	if _, quality := b.Ledger.Clock.Now(); b.Ledger.Organisation() == "" || records.Unsure(quality) {
 		return "", false, nil
 	}
-	p := b.Policy.Load()
-	return fmt.Sprint("2/", p.Calendars.Edition, p.SeatsOf(b.ID.Origin(), b.Organisation())), true, nil
+	p := b.Ledger.Policy.Load()
+	return fmt.Sprint("2/", p.Calendars.Edition, p.SeatsOf(b.Ledger.ID.Origin(), b.Ledger.Organisation())), true, nil
 }
 
 // liftFalseCards lifts the box's own cards that only a wrong calendar or a cut line made due, and ends their alarms.
 func (b *Matters) liftFalseCards(ctx context.Context, r *domain.Record) error {
-	p := b.Policy.Load()
+	p := b.Ledger.Policy.Load()
 	def, known := p.Definition(r.Definition)
 	if len(r.Cards) == 0 || !known {
 		return nil
 	}
 	step, restates := records.StepOf(def, domain.Restate)
 	// A step during an offer would conflict with its acceptance. The matter comes here again when the offer ends.
-	if !restates || !b.Sits(r.Custodian) || r.Erased || r.Refused || r.Merged() || r.Offer != nil {
+	if !restates || !b.Ledger.HoldsSeat(r.Custodian) || r.Erased || r.Refused || r.Merged() || r.Offer != nil {
 		return nil
 	}
 	for _, card := range r.CardsInForce() {
@@ -44,7 +44,7 @@ func (b *Matters) liftFalseCards(ctx context.Context, r *domain.Record) error {
 		}
 		wrong, err := b.isFalse(p, def, r, card)
 		for i := 0; err == nil && wrong && i < len(issues); i++ {
-			r, err = b.StepWith(ctx, b.BoxCallerFor(r.Custodian), r.ID, step, "", Input{}, map[string]any{
+			r, err = b.StepWith(ctx, b.Ledger.SystemCaller(r.Custodian), r.ID, step, "", Input{}, map[string]any{
 				domain.InRelation: domain.MarkCardNotDue, domain.InQuote: domain.OpText(issues[i].Op),
 				domain.InClock: card.Clock, domain.InRound: card.Round, domain.InColour: card.Colour})
 		}
@@ -64,7 +64,7 @@ func (b *Matters) liftFalseCards(ctx context.Context, r *domain.Record) error {
 // or came from a box that wrongly took the matter for its own.
 // So a card stays if the deadline moved for another reason, such as an extension or a corrected date.
 func (b *Matters) isFalse(p *policy.Policy, def *domain.Definition, r *domain.Record, card domain.Card) (bool, error) {
-	profiles, err := b.ProfilesOf(def)
+	profiles, err := b.Ledger.ProfilesOf(def)
 	if err != nil {
 		return false, err
 	}
@@ -73,7 +73,7 @@ func (b *Matters) isFalse(p *policy.Policy, def *domain.Definition, r *domain.Re
 		return false, err
 	}
 	events = policy.Lawful(r, events, profiles)
-	now, _ := b.Clock.Now()
+	now, _ := b.Ledger.Clock.Now()
 	everDue := func(calendar *clock.Calendar) bool {
 		for n := 1; n <= len(events); n++ {
 			until := cmp.Or(records.ClosedAt(def, r), now)

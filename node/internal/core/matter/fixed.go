@@ -17,8 +17,8 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/lib/errs"
 )
 
-// AttachFixed attaches figures to a record as JSON, for the step that fixes them to name the file.
-func (b *Matters) AttachFixed(ctx context.Context, c policy.Caller, id envelope.RecordID, name string, figures any) (string, error) {
+// AttachJSON attaches figures to a record as JSON, for the step that fixes them to name the file.
+func (b *Matters) AttachJSON(ctx context.Context, c policy.Caller, id envelope.RecordID, name string, figures any) (string, error) {
 	data, err := json.Marshal(figures)
 	if err != nil {
 		return "", err
@@ -28,13 +28,13 @@ func (b *Matters) AttachFixed(ctx context.Context, c policy.Caller, id envelope.
 	return hex.EncodeToString(hash[:]), err
 }
 
-// Fixed reads such a file.
-func (b *Matters) Fixed(r *domain.Record, file string) ([]byte, error) {
+// ReadAttached reads such a file.
+func (b *Matters) ReadAttached(r *domain.Record, file string) ([]byte, error) {
 	at := slices.IndexFunc(r.Files, func(f domain.File) bool { return hex.EncodeToString(f.Hash[:]) == file })
 	if at < 0 {
 		return nil, errs.ErrNoCopy
 	}
-	in, err := b.OpenBlob(b.Policy.Load(), r, r.Files[at])
+	in, err := b.Files.Open(b.Ledger.Policy.Load(), r, r.Files[at])
 	if err != nil {
 		return nil, err
 	}
@@ -42,13 +42,13 @@ func (b *Matters) Fixed(r *domain.Record, file string) ([]byte, error) {
 	return data, errors.Join(err, in.Close())
 }
 
-// ReadFixed decodes the file that a sealed field of the record names.
-func (b *Matters) ReadFixed(r *domain.Record, field string, into any) error {
-	named, err := b.PlainValues(r, field)
+// ReadJSON decodes the file that a sealed field of the record names.
+func (b *Matters) ReadJSON(r *domain.Record, field string, into any) error {
+	named, err := b.Lookup.PlainValues(r, field)
 	if err != nil {
 		return err
 	}
-	data, err := b.Fixed(r, records.Text(named[field]))
+	data, err := b.ReadAttached(r, records.Text(named[field]))
 	if err != nil {
 		return err
 	}

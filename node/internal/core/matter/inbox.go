@@ -23,10 +23,10 @@ func (b *Matters) arrive(l *ledger.Load) {
 	}
 }
 
-func (b *Matters) countyScope() (string, bool, error) { return "", b.InCounty(), nil }
+func (b *Matters) countyScope() (string, bool, error) { return "", b.Ledger.InCounty(), nil }
 
 func (b *Matters) eachImport(_ context.Context, visit func(envelope.RecordID) error) error {
-	hits, err := b.Store.Scan(records.KeyOf("k", records.KindImport), nil, false, math.MaxInt32)
+	hits, err := b.Ledger.Store.Scan(records.KeyOf("k", records.KindImport), nil, false, math.MaxInt32)
 	for i := 0; err == nil && i < len(hits); i++ {
 		err = visit(hits[i].ID)
 	}
@@ -35,69 +35,69 @@ func (b *Matters) eachImport(_ context.Context, visit func(envelope.RecordID) er
 
 // reindexImport derives the rows of another tenant's import again, because its state decides whether they count.
 func (b *Matters) reindexImport(_ context.Context, r *domain.Record) error {
-	if r.Custodian == b.Organisation() {
+	if r.Custodian == b.Ledger.Organisation() {
 		return nil
 	}
-	return b.RefreshRows(r.ID)
+	return b.Lookup.RefreshRows(r.ID)
 }
 
 // Attend rings for what came in, and grants what was recalled.
 func (b *Matters) Attend(ctx context.Context) error {
-	if !b.InCounty() {
+	if !b.Ledger.InCounty() {
 		return nil
 	}
-	return errors.Join(b.Added.Jobs.RunNow(ctx, importsJob), b.Added.Jobs.RunNow(ctx, inboxJob), b.RenumberTwice(ctx))
+	return errors.Join(b.Ledger.Added.Jobs.RunNow(ctx, importsJob), b.Ledger.Added.Jobs.RunNow(ctx, inboxJob), b.RenumberTwice(ctx))
 }
 
 func (b *Matters) processInbox(ctx context.Context) error {
-	if !b.InCounty() {
+	if !b.Ledger.InCounty() {
 		return nil
 	}
-	failed := errors.Join(b.RenewKeys(), b.saySealKeys(ctx), b.SayEscrow(ctx), b.LeaveGuests(ctx),
+	failed := errors.Join(b.Custody.RenewKeys(), b.saySealKeys(ctx), b.Custody.SayEscrow(ctx), b.Custody.LeaveGuests(ctx),
 		b.NotifyIncarnation(ctx), b.joinTwice(ctx))
 	return errors.Join(
 		failed,
-		b.GrantOwed(ctx),
-		b.EachAsked(ledger.AskedGrant, func(r *domain.Record) error { return b.grantContent(ctx, r.ID) }),
-		b.EachAsked(ledger.AskedOffer, func(r *domain.Record) error {
-			return b.Raise(
+		b.Custody.GrantOwed(ctx),
+		b.EachQueued(ledger.AskedGrant, func(r *domain.Record) error { return b.grantContent(ctx, r.ID) }),
+		b.EachQueued(ledger.AskedOffer, func(r *domain.Record) error {
+			return b.RaiseAlarm(
 				ctx,
-				Alarm{Reason: "offered", Level: 2, Record: r.ID, Round: ledger.OpRound(r.Offer.Op), Target: b.Organisation()},
+				Alarm{Reason: "offered", Level: 2, Record: r.ID, Round: ledger.OpRound(r.Offer.Op), Target: b.Ledger.Organisation()},
 			)
 		}),
-		b.EachAsked(ledger.AskedRead, func(r *domain.Record) error { return b.ringFor(ctx, r) }),
+		b.EachQueued(ledger.AskedRead, func(r *domain.Record) error { return b.ringFor(ctx, r) }),
 		b.runArrived(ctx),
 	)
 }
 
 // ringFor raises an alarm for each entry from above.
 func (b *Matters) ringFor(ctx context.Context, r *domain.Record) (err error) {
-	for _, e := range policy.FromAbove(b.Policy.Load(), b.Organisation(), r) {
+	for _, e := range policy.FromAbove(b.Ledger.Policy.Load(), b.Ledger.Organisation(), r) {
 		reason := "instructed"
 		if e.Effect == domain.Recall {
 			reason = "recalled"
 		}
 		err = errors.Join(
 			err,
-			b.Raise(ctx, Alarm{Reason: reason, Level: 2, Record: r.ID, Round: ledger.OpRound(e.Op), Target: b.Organisation()}),
+			b.RaiseAlarm(ctx, Alarm{Reason: reason, Level: 2, Record: r.ID, Round: ledger.OpRound(e.Op), Target: b.Ledger.Organisation()}),
 		)
 	}
 	return err
 }
 
-// EachAsked visits the records of a list. It waits until the order has reached this box's joining, since what was asked
+// EachQueued visits the records of a list. It waits until the order has reached this box's joining, since what was asked
 // before that may have been answered since.
-func (b *Matters) EachAsked(what string, do func(*domain.Record) error) error {
-	if b.InCounty() && b.Policy.Load().Members == nil {
+func (b *Matters) EachQueued(what string, do func(*domain.Record) error) error {
+	if b.Ledger.InCounty() && b.Ledger.Policy.Load().Members == nil {
 		return nil
 	}
-	hits, err := b.Store.Scan(records.KeyOf("q", what), nil, true, 1000)
+	hits, err := b.Ledger.Store.Scan(records.KeyOf("q", what), nil, true, 1000)
 	if err != nil {
 		return err
 	}
 	var failed error // one that fails keeps no other
 	for _, h := range hits {
-		r, err := b.Record(h.ID)
+		r, err := b.Ledger.Record(h.ID)
 		if err == nil && !(what == ledger.AskedOffer && r.Offer == nil) {
 			err = do(r)
 		}
@@ -108,9 +108,9 @@ func (b *Matters) EachAsked(what string, do func(*domain.Record) error) error {
 
 // grantContent seals the content of a record for its custodian.
 func (b *Matters) grantContent(ctx context.Context, id envelope.RecordID) error {
-	return b.Do(ctx, func(t *Turn) error {
+	return b.Transact(ctx, func(t *Turn) error {
 		r, err := t.Record(id)
-		if err != nil || !r.OwesContent(t.Policy(), b.Organisation()) {
+		if err != nil || !r.OwesContent(t.Policy(), b.Ledger.Organisation()) {
 			return err
 		}
 		return t.GrantContent(r, r.Custodian)
@@ -120,11 +120,11 @@ func (b *Matters) grantContent(ctx context.Context, id envelope.RecordID) error 
 // NotifyIncarnation has people look at what the box may have said under other
 // circumstances than they know: once for each life behind the first.
 func (b *Matters) NotifyIncarnation(ctx context.Context) error {
-	present := b.ID.Incarnation()
-	if present <= b.ID.Federated() || b.Notified.Load() == present {
+	present := b.Ledger.ID.Incarnation()
+	if present <= b.Ledger.ID.Federated() || b.Notified.Load() == present {
 		return nil
 	}
-	err := b.Raise(ctx, Alarm{Reason: "reborn", Level: 2, Round: int64(present), Target: b.Organisation()})
+	err := b.RaiseAlarm(ctx, Alarm{Reason: "reborn", Level: 2, Round: int64(present), Target: b.Ledger.Organisation()})
 	if err == nil {
 		b.Notified.Store(present)
 	}

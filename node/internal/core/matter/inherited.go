@@ -18,7 +18,7 @@ func (t *Turn) guardInherited(by envelope.Actor, before, after *domain.Record) e
 	if !known || before == nil || account == nil {
 		return nil
 	}
-	before, err := t.Box.Protect(before)
+	before, err := t.Box.Ledger.Protect(before)
 	if err != nil {
 		return err
 	}
@@ -89,7 +89,7 @@ func (b *Matters) AwaitsReporter(p *policy.Policy, c policy.Caller, def *domain.
 		def, _ = p.Definition(source.Definition)
 		r = source
 	}
-	return b.NamesReporter(def, r)
+	return b.Lookup.NamesReporter(def, r)
 }
 
 // AskForReporter says why a case cannot be accepted yet.

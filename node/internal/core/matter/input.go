@@ -63,7 +63,7 @@ type Reader struct {
 }
 
 func (b *Matters) readInput(p *policy.Policy, by policy.Caller, def *domain.Definition, step *domain.Step, in Input) (Values, error) {
-	now, _ := b.Clock.Now()
+	now, _ := b.Ledger.Clock.Now()
 	rd := &Reader{P: p, By: by, given: in.Fields, Box: b, Def: def, now: time.UnixMilli(now), Out: Values{Open: map[string]any{}}}
 	for _, path := range SortedKeys(in.Fields) {
 		field, ok := def.FieldAt(path)
@@ -241,7 +241,7 @@ func (rd *Reader) code(path string, f *domain.Field, s string) bool {
 		_, exists := rd.P.Accounts[id]
 		known = err == nil && exists
 	default:
-		known = f.Table == "" || f.Table == "accounts" && rd.isAccount(s) || rd.Box.Kinds.Embedded.HasCode(rd.Def, f.Table, s) ||
+		known = f.Table == "" || f.Table == "accounts" && rd.isAccount(s) || rd.Box.Ledger.Kinds.Embedded.HasCode(rd.Def, f.Table, s) ||
 			rd.isFeatureCode(f.Table, s)
 	}
 	if !known {

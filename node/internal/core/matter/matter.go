@@ -9,15 +9,20 @@ import (
 
 	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/node/domain"
+	"github.com/fengqiao/fengqiao/node/internal/core/custody"
 	"github.com/fengqiao/fengqiao/node/internal/core/files"
 	"github.com/fengqiao/fengqiao/node/internal/core/jobs"
 	"github.com/fengqiao/fengqiao/node/internal/core/ledger"
+	"github.com/fengqiao/fengqiao/node/internal/core/lookup"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
 )
 
-// Matters are what people work on.
+// Matters writes records.
 type Matters struct {
-	*files.Files
+	Ledger  *ledger.Ledger
+	Lookup  *lookup.Lookup
+	Custody *custody.Custody
+	Files   *files.Files
 
 	Orphans   atomic.Int64 // accusations that nobody may handle
 	StepHooks Hooks
@@ -51,9 +56,9 @@ const (
 	numbersJob   = "numbers.compare"
 )
 
-// New stands on the layer below, and adds its work there.
-func New(below *files.Files) *Matters {
-	b := &Matters{Files: below}
+// New registers the core's own hooks, and the jobs that follow from writes.
+func New(l *ledger.Ledger, find *lookup.Lookup, keys *custody.Custody, attachments *files.Files) *Matters {
+	b := &Matters{Ledger: l, Lookup: find, Custody: keys, Files: attachments}
 	b.prepare()
 	return b
 }
@@ -63,20 +68,20 @@ func (b *Matters) prepare() {
 	b.StepHooks.Alarms = map[string]AlarmRule{}
 	b.StepHooks.Codes = map[string]func(*domain.Definition, string) (bool, error){}
 	b.arrived, b.unhandled = make(chan struct{}, 1), make(chan struct{}, 1)
-	b.Added.Loads = append(b.Added.Loads, b.noteStart)
-	b.Added.Lists = append(b.Added.Lists, originIndex)
-	b.Added.Carried = append(b.Added.Carried, b.arrive)
-	b.Added.Guards = append(b.Added.Guards, b.guardSent)
-	b.Added.Health = append(b.Added.Health, b.ErasingCheck, b.NamedCheck)
-	b.Added.Jobs.Add(
+	b.Ledger.Added.Loads = append(b.Ledger.Added.Loads, b.noteStart)
+	b.Ledger.Added.Lists = append(b.Ledger.Added.Lists, originIndex)
+	b.Ledger.Added.Carried = append(b.Ledger.Added.Carried, b.arrive)
+	b.Ledger.Added.Guards = append(b.Ledger.Added.Guards, b.guardSent)
+	b.Ledger.Added.Health = append(b.Ledger.Added.Health, b.ErasingCheck, b.namedCheck)
+	b.Ledger.Added.Jobs.Add(
 		jobs.Job{Name: deadlinesJob, InTrial: true, Every: superviseEvery, Run: b.checkDeadlines},
 		jobs.Job{Name: erasuresJob, InTrial: true, Every: superviseEvery, Run: b.eraseDue},
 		jobs.Job{Name: "erasing.catch_up", Every: superviseEvery, Run: b.catchUpForErasures},
-		jobs.Job{Name: "erasing.destroy", InTrial: true, Every: eraseEvery, Wake: b.Lifecycle.Erased, Run: b.DestroyErased},
+		jobs.Job{Name: "erasing.destroy", InTrial: true, Every: eraseEvery, Wake: b.Ledger.Lifecycle.Erased, Run: b.DestroyErased},
 		jobs.Job{Name: inboxJob, InTrial: true, Every: attendEvery, Wake: b.arrived, Run: b.processInbox},
 		jobs.Job{Name: "accusations.readers", InTrial: true, Every: namedEvery, Wake: b.unhandled, Run: b.KeepNamed},
 	)
-	b.Added.Jobs.AddConsumer(
+	b.Ledger.Added.Jobs.AddConsumer(
 		jobs.Consumer{Name: importsJob, InTrial: true, Kinds: []string{records.KindImport}, Handle: b.reindexImport,
 			Rescan: b.eachImport, Scope: b.countyScope},
 		jobs.Consumer{Name: "cards.lift", InTrial: true, Handle: b.liftFalseCards, Scope: b.calendarScope},

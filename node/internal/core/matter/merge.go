@@ -34,7 +34,7 @@ func (b *Matters) otherHalf(c policy.Caller, d *Draft, r *domain.Record) (*Draft
 			return nil, err
 		}
 		d.Values.Open[domain.InRecord] = id.String()
-		parent, err := b.Record(id)
+		parent, err := b.Ledger.Record(id)
 		if err != nil {
 			return nil, err
 		}
@@ -51,9 +51,9 @@ func (b *Matters) otherHalf(c policy.Caller, d *Draft, r *domain.Record) (*Draft
 		if !r.Merged() {
 			return nil, nil // the fold says so
 		}
-		if parent, err := b.Record(r.Parent); err != nil || parent.Erased {
+		if parent, err := b.Ledger.Record(r.Parent); err != nil || parent.Erased {
 			// An erased matter takes no step, and its duplicates must get free to be erased too.
-			return nil, cmp.Or(err, b.MayReleaseDuplicates())
+			return nil, cmp.Or(err, b.Ledger.MayReleaseDuplicates())
 		}
 		return b.half(c, r.Parent, domain.UnmergeChild, map[string]any{domain.InRecord: d.Record.String()})
 	}
@@ -67,18 +67,18 @@ func (b *Matters) asUrgent(c policy.Caller, d *Draft, r *domain.Record) (*Draft,
 	if d.Step.Effect != domain.MergeInto || !ok {
 		return nil, nil
 	}
-	p := b.Policy.Load()
-	parent, def, err := b.Visible(p, c.Subject, id)
+	p := b.Ledger.Policy.Load()
+	parent, def, err := b.Lookup.Visible(p, c.Subject, id)
 	if err != nil {
 		return nil, err
 	}
 	amend, ok := def.Step(records.StepAmend)
-	if !ok || !records.Graver(r.Text("urgency"), parent.Text("urgency")) || !b.Sits(parent.Custodian) {
+	if !ok || !records.Graver(r.Text("urgency"), parent.Text("urgency")) || !b.Ledger.HoldsSeat(parent.Custodian) {
 		return nil, nil
 	}
 	restricts := domain.Restricted(d.Def, r) && !domain.Restricted(def, parent) // That may end the right to amend.
 	if restricts || !Offers(p, c, def, amend, parent) {
-		raise, err := b.DraftStep(b.BoxCallerFor(parent.Custodian), id, records.StepRestate, "",
+		raise, err := b.DraftStep(b.Ledger.SystemCaller(parent.Custodian), id, records.StepRestate, "",
 			Input{Fields: map[string]any{"urgency": r.Text("urgency")}})
 		if err == nil {
 			raise.Open = map[string]any{domain.InRelation: records.MarkUrgencyMerged}
@@ -99,12 +99,12 @@ func (b *Matters) named(c policy.Caller, d *Draft) (envelope.RecordID, error) {
 	text, _ := d.Values.Open[domain.InRecord].(string)
 	id, err := envelope.ParseRecordID(text)
 	if err != nil {
-		r, rerr := b.Record(d.Record)
-		if rerr = errors.Join(rerr, b.Listed()); rerr != nil {
+		r, rerr := b.Ledger.Record(d.Record)
+		if rerr = errors.Join(rerr, b.Ledger.Refresh()); rerr != nil {
 			return id, rerr
 		}
 		for _, number := range append(fold.NumberSpellings(text), Beside(r.Number, text)) {
-			hits, serr := b.Store.Scan(records.KeyOf("n", records.FoldNumber(number)), nil, false, 1)
+			hits, serr := b.Ledger.Store.Scan(records.KeyOf("n", records.FoldNumber(number)), nil, false, 1)
 			if serr != nil {
 				return id, serr
 			}
@@ -115,7 +115,7 @@ func (b *Matters) named(c policy.Caller, d *Draft) (envelope.RecordID, error) {
 		}
 	}
 	if err == nil {
-		_, _, err = b.Visible(b.Policy.Load(), c.Subject, id)
+		_, _, err = b.Lookup.Visible(b.Ledger.Policy.Load(), c.Subject, id)
 	}
 	if err != nil || id == d.Record {
 		var wrong errs.InputError
@@ -145,7 +145,7 @@ func Beside(number, short string) string {
 // sameKind: clocks and numbers of one kind mean nothing in another; such
 // matters are linked instead.
 func (b *Matters) sameKind(d *Draft, parent envelope.RecordID) error {
-	r, err := b.Record(parent)
+	r, err := b.Ledger.Record(parent)
 	if err != nil {
 		return err
 	}
@@ -163,7 +163,7 @@ func (b *Matters) sameKind(d *Draft, parent envelope.RecordID) error {
 
 // half drafts the step with an effect on the other record.
 func (b *Matters) half(c policy.Caller, id envelope.RecordID, effect domain.Effect, open map[string]any) (*Draft, error) {
-	_, def, err := b.Visible(b.Policy.Load(), c.Subject, id)
+	_, def, err := b.Lookup.Visible(b.Ledger.Policy.Load(), c.Subject, id)
 	if err != nil {
 		return nil, err
 	}
@@ -186,7 +186,7 @@ func (b *Matters) opening(c policy.Caller, d *Draft, r *domain.Record) ([]*Draft
 		}
 	}
 	reason := b.RestrictedFor(d.Def, from)
-	if def, _, ok := b.Policy.Load().Kind(o.Kind); ok && records.MayRestrict(def, reason) && in.Fields[records.FieldRestricted] == nil {
+	if def, _, ok := b.Ledger.Policy.Load().Kind(o.Kind); ok && records.MayRestrict(def, reason) && in.Fields[records.FieldRestricted] == nil {
 		in.Fields[records.FieldRestricted] = reason
 	}
 	if in.Fields[records.FieldRestricted] == Informed { // whoever opens it asks for help: the desk has to know
@@ -241,7 +241,7 @@ func (b *Matters) besideStep(
 
 // joinTwice makes one matter of those that answer one request.
 func (b *Matters) joinTwice(ctx context.Context) error {
-	rows, err := b.KV.Scan(records.BucketBox, []byte(ledger.TwicePrefix), 1000)
+	rows, err := b.Ledger.KV.Scan(records.BucketBox, []byte(ledger.TwicePrefix), 1000)
 	for _, row := range rows {
 		first, second, _ := strings.Cut(strings.TrimPrefix(string(row.Key), ledger.TwicePrefix), "/")
 		one, err1 := envelope.ParseRecordID(first)
@@ -251,22 +251,22 @@ func (b *Matters) joinTwice(ctx context.Context) error {
 			failed = b.makeOne(ctx, one, other)
 		}
 		if failed == nil {
-			failed = b.KV.Delete(records.BucketBox, row.Key)
+			failed = b.Ledger.KV.Delete(records.BucketBox, row.Key)
 		}
 		err = errors.Join(err, failed)
 	}
 	return err
 }
 
-// Join merges what somebody reported into the matter that it is about.
-func (b *Matters) Join(ctx context.Context, child, parent envelope.RecordID) error {
-	return b.Do(ctx, func(t *Turn) error { return t.Merge(child, parent) })
+// Merge merges what somebody reported into the matter that it is about.
+func (b *Matters) Merge(ctx context.Context, child, parent envelope.RecordID) error {
+	return b.Transact(ctx, func(t *Turn) error { return t.Merge(child, parent) })
 }
 
 // makeOne merges two matters, or has people do it where the box may not.
 func (b *Matters) makeOne(ctx context.Context, first, second envelope.RecordID) error {
-	parent, err1 := b.Record(first)
-	child, err2 := b.Record(second)
+	parent, err1 := b.Ledger.Record(first)
+	child, err2 := b.Ledger.Record(second)
 	err := errors.Join(err1, err2)
 	switch {
 	case errors.Is(err, errs.ErrNotFound): // one of them never stood
@@ -278,14 +278,14 @@ func (b *Matters) makeOne(ctx context.Context, first, second envelope.RecordID) 
 		parent, child = child, parent
 	}
 	tell := Alarm{Reason: "joined", Level: 3, Record: second, Target: parent.Holder}
-	if b.Sits(parent.Custodian) {
+	if b.Ledger.HoldsSeat(parent.Custodian) {
 		tell.For = parent.Custodian
 	}
 	err = b.telling(ctx, tell, func(t *Turn) error { return t.Merge(child.ID, parent.ID) })
 	var refusal *errs.Refusal
 	if errors.As(err, &refusal) {
 		tell.Reason = "same_report"
-		err = b.Raise(ctx, tell)
+		err = b.RaiseAlarm(ctx, tell)
 	}
 	return err
 }

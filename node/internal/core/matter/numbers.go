@@ -38,24 +38,24 @@ func (b *Matters) mayShare(r *domain.Record) bool {
 	if r == nil || r.Number == "" {
 		return false
 	}
-	has, by := b.Sits(r.Custodian), b.Policy.Load().TenantOf(numbering(r).Actor.Organisation)
-	return has && by != r.Custodian || (has || b.Sits(by)) && b.MayRepeat()
+	has, by := b.Ledger.HoldsSeat(r.Custodian), b.Ledger.Policy.Load().TenantOf(numbering(r).Actor.Organisation)
+	return has && by != r.Custodian || (has || b.Ledger.HoldsSeat(by)) && b.Ledger.MayRepeat()
 }
 
 // RenumberTwice gives a new number to each changed matter that turns out to share its number with an earlier one.
 func (b *Matters) RenumberTwice(ctx context.Context) error {
-	return b.Added.Jobs.RunNow(ctx, numbersJob)
+	return b.Ledger.Added.Jobs.RunNow(ctx, numbersJob)
 }
 
 // numberScope has all numbers compared again after a restore and when the box's seats change.
 // Nothing is compared while the clock is unsure, because a number names its year.
 func (b *Matters) numberScope() (scope string, active bool, err error) {
-	if _, quality := b.Clock.Now(); !b.InCounty() || records.Unsure(quality) {
+	if _, quality := b.Ledger.Clock.Now(); !b.Ledger.InCounty() || records.Unsure(quality) {
 		return "", false, nil
 	}
-	p := b.Policy.Load()
-	scope = fmt.Sprint(b.ID.Incarnation())
-	for _, tenant := range p.SeatsOf(b.ID.Origin(), b.Organisation()) {
+	p := b.Ledger.Policy.Load()
+	scope = fmt.Sprint(b.Ledger.ID.Incarnation())
+	for _, tenant := range p.SeatsOf(b.Ledger.ID.Origin(), b.Ledger.Organisation()) {
 		scope += fmt.Sprintf(" %s/%d", tenant, p.Seat(tenant).Term)
 	}
 	return scope, true, nil
@@ -66,7 +66,7 @@ func (b *Matters) eachSharedNumber(ctx context.Context, visit func(envelope.Reco
 	const tail = 8 + len(envelope.RecordID{})
 	var last store.Hit
 	for ctx.Err() == nil {
-		hits, err := b.Store.Scan(records.KeyOf("n"), last.Key, false, 1000)
+		hits, err := b.Ledger.Store.Scan(records.KeyOf("n"), last.Key, false, 1000)
 		if err != nil || len(hits) == 0 {
 			return err
 		}
@@ -85,7 +85,7 @@ func (b *Matters) eachSharedNumber(ctx context.Context, visit func(envelope.Reco
 // awaitsJoining reports whether two matters answer one request and are still to be merged, which makes a new number needless.
 func (b *Matters) awaitsJoining(one, other envelope.RecordID) (bool, error) {
 	for _, pair := range []string{one.String() + "/" + other.String(), other.String() + "/" + one.String()} {
-		if _, found, err := b.KV.Get(records.BucketBox, []byte(ledger.TwicePrefix+pair)); found || err != nil {
+		if _, found, err := b.Ledger.KV.Get(records.BucketBox, []byte(ledger.TwicePrefix+pair)); found || err != nil {
 			return found, err
 		}
 	}
@@ -97,12 +97,12 @@ func (b *Matters) renumber(ctx context.Context, r *domain.Record) (waiting error
 	if !b.mayShare(r) {
 		return nil
 	}
-	hits, err := b.Store.Scan(records.KeyOf("n", records.FoldNumber(r.Number)), nil, false, 100)
+	hits, err := b.Ledger.Store.Scan(records.KeyOf("n", records.FoldNumber(r.Number)), nil, false, 100)
 	if err != nil {
 		return err
 	}
 	for _, h := range hits {
-		other, err := b.Record(h.ID)
+		other, err := b.Ledger.Record(h.ID)
 		if err != nil {
 			return err
 		}
@@ -113,14 +113,14 @@ func (b *Matters) renumber(ctx context.Context, r *domain.Record) (waiting error
 		if err != nil {
 			return err
 		}
-		if second != nil && !b.Sits(second.Custodian) {
+		if second != nil && !b.Ledger.HoldsSeat(second.Custodian) {
 			continue // its box gives the number
 		}
 		joining, err := b.awaitsJoining(r.ID, other.ID)
 		if err != nil {
 			return err
 		}
-		now, quality := b.Clock.Now()
+		now, quality := b.Ledger.Clock.Now()
 		if second == nil || joining || records.Unsure(quality) {
 			waiting = jobs.ErrNotYet // A place in the county's order, for one, changes no record.
 			continue
@@ -138,7 +138,7 @@ func (b *Matters) renumber(ctx context.Context, r *domain.Record) (waiting error
 
 // twice: one tenant gave the number to two matters, and they are still two.
 func (b *Matters) twice(r, other *domain.Record) bool {
-	p := b.Policy.Load()
+	p := b.Ledger.Policy.Load()
 	one := r.Parent == other.ID || other.Parent == r.ID || r.Merged() && r.Parent == other.Parent
 	return other.ID != r.ID && other.Number == r.Number && other.Definition.ID == r.Definition.ID && !one &&
 		p.TenantOf(numbering(r).Actor.Organisation) == p.TenantOf(numbering(other).Actor.Organisation)
@@ -159,7 +159,7 @@ func (b *Matters) later(r, other *domain.Record) (*domain.Record, error) {
 	x, y := numberedBy(r), numberedBy(other)
 	behind := cmp.Or(cmp.Compare(at.Generation, than.Generation), cmp.Compare(at.N, than.N), x.Compare(y))
 	switch none := (envelope.Index{}); {
-	case at == none && than == none && (x.Origin != b.ID.Origin() || y.Origin != b.ID.Origin()):
+	case at == none && than == none && (x.Origin != b.Ledger.ID.Origin() || y.Origin != b.Ledger.ID.Origin()):
 		return nil, nil
 	case at == none && than != none, (at == none) == (than == none) && behind > 0:
 		return r, nil
@@ -174,7 +174,7 @@ func (b *Matters) numberedAt(r *domain.Record) (envelope.Index, error) {
 	if told := r.Restated; told != nil && told.Origin == by.Origin && by.Incarnation < told.Incarnation {
 		by = *told
 	}
-	row, _, err := b.Store.Verdict(by)
+	row, _, err := b.Ledger.Store.Verdict(by)
 	if err != nil || row.Hash.IsZero() || row.Record != r.ID { // a lost disk said something else under that name
 		return envelope.Index{}, err
 	}

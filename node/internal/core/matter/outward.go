@@ -14,7 +14,7 @@ type AnswerHook func(p *policy.Policy, d *Draft, r *domain.Record, in *Input) (r
 // readWithAnswer reads the input of a step together with its text for outsiders. r is nil for a new record.
 func (b *Matters) readWithAnswer(p *policy.Policy, d *Draft, r *domain.Record, in Input) error {
 	if r == nil || b.StepHooks.Answer == nil {
-		return b.Read(p, d, in)
+		return b.ParseValues(p, d, in)
 	}
 	var rd Reader
 	clean := func(text string) string {
@@ -28,7 +28,7 @@ func (b *Matters) readWithAnswer(p *policy.Policy, d *Draft, r *domain.Record, i
 		return err
 	}
 	mark, refused := b.StepHooks.Answer(p, d, r, &in)
-	if err := cmp.Or(b.Read(p, d, in), refused); err != nil || mark.State == "" {
+	if err := cmp.Or(b.ParseValues(p, d, in), refused); err != nil || mark.State == "" {
 		return err
 	}
 	d.Values.Open[records.InAnswerMark] = mark.Input()

@@ -25,9 +25,9 @@ func (b *Matters) parse(_ context.Context, w *write) error {
 }
 
 func (b *Matters) parseDraft(d *Draft) error {
-	p, r, in, given := b.Policy.Load(), d.before, *d.input, d.Fields
+	p, r, in, given := b.Ledger.Policy.Load(), d.before, *d.input, d.Fields
 	d.input = nil
-	if err := b.Fill(p, d, r, in); err != nil {
+	if err := b.Parse(p, d, r, in); err != nil {
 		return err
 	}
 	d.Fields = append(d.Fields, given...)
@@ -41,8 +41,8 @@ func (b *Matters) parseDraft(d *Draft) error {
 	return nil
 }
 
-// Fill parses an input into a draft, and encrypts its texts. existing is nil for a new record.
-func (b *Matters) Fill(p *policy.Policy, d *Draft, existing *domain.Record, in Input) error {
+// Parse parses an input into a draft, and encrypts its texts. existing is nil for a new record.
+func (b *Matters) Parse(p *policy.Policy, d *Draft, existing *domain.Record, in Input) error {
 	if err := b.readWithAnswer(p, d, existing, in); err != nil {
 		return err
 	}
@@ -59,7 +59,7 @@ func (b *Matters) Fill(p *policy.Policy, d *Draft, existing *domain.Record, in I
 
 // encrypt seals the texts of a draft for the readers of its record, or for a tenant if the record is new.
 func (b *Matters) encrypt(d *Draft, existing *domain.Record, tenant string) error {
-	s, err := b.SealerFor(d.Record, d.Def.ID, existing, tenant)
+	s, err := b.Custody.SealerFor(d.Record, d.Def.ID, existing, tenant)
 	if err != nil {
 		return err
 	}
@@ -73,8 +73,8 @@ func (b *Matters) encrypt(d *Draft, existing *domain.Record, tenant string) erro
 	return nil
 }
 
-// Read parses an input into a draft and encrypts nothing, as a dry run needs it.
-func (b *Matters) Read(p *policy.Policy, d *Draft, in Input) (err error) {
+// ParseValues parses an input into a draft and encrypts nothing, as a dry run needs it.
+func (b *Matters) ParseValues(p *policy.Policy, d *Draft, in Input) (err error) {
 	d.Values, err = b.readInput(p, d.Caller, d.Def, d.Step, in)
 	if err == nil && (d.Step.Effect == domain.Create || d.Step.Effect == domain.Amend) {
 		b.deriveTypes(d.Def, &d.Values)

@@ -169,19 +169,19 @@ func reportAlarms(def *domain.Definition, r *domain.Record) (all []Alarm) {
 
 // reportTaken: the alarm is about a report that somebody here has taken.
 func (b *Matters) reportTaken(ring, r *domain.Record) bool {
-	e := domain.ReportTo(b.Policy.Load(), r, ring.Custodian)
+	e := domain.ReportTo(b.Ledger.Policy.Load(), r, ring.Custodian)
 	return ring.Text("reason") == records.ReasonReported && (e == nil || ReportAlarm(r, e).ID() != ring.ID)
 }
 
 // toldBy: who ticks off a task of another house's response tells that house so.
 func (b *Matters) toldBy(c policy.Caller, id envelope.RecordID, step string) string {
-	r, err := b.Record(id)
+	r, err := b.Ledger.Record(id)
 	if err != nil || step != domain.StepFinish {
 		return step
 	}
-	p := b.Policy.Load()
+	p := b.Ledger.Policy.Load()
 	def, ok := p.Definition(r.Definition)
-	if !ok || !domain.IsResponse(def) || p.HomeOf(c, b.Organisation()) == r.Custodian {
+	if !ok || !domain.IsResponse(def) || p.HomeOf(c, b.Ledger.Organisation()) == r.Custodian {
 		return step
 	}
 	return domain.StepToldDone
@@ -192,7 +192,7 @@ func (b *Matters) toldBy(c policy.Caller, id envelope.RecordID, step string) str
 func (b *Matters) mayHelp(p *policy.Policy, to, custodian string) bool {
 	level := uint16(ledger.FirstLevel)
 	if slices.Contains(p.MemberTenants(), p.TenantOf(to)) {
-		level = b.Level()
+		level = b.Ledger.Level()
 	}
 	return domain.MayHelp(level, p, to, custodian)
 }
@@ -221,7 +221,7 @@ func (b *Matters) Witnesses(
 	asked envelope.RecordID,
 ) (bool, error) {
 	acc := p.Accounts[id]
-	if acc == nil || !acc.Active() || id == asked || !b.Sits(r.Custodian) {
+	if acc == nil || !acc.Active() || id == asked || !b.Ledger.HoldsSeat(r.Custodian) {
 		return false, nil
 	}
 	may := domain.Accuses(def, r) && (policy.Knows(def, r, id) || p.Leads(id, def, r))

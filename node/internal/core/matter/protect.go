@@ -25,14 +25,14 @@ func (b *Matters) RestrictedFor(def *domain.Definition, r *domain.Record) string
 	}
 	if cause := domain.ProtectionOf(r).Cause; cause != nil && !domain.Restricted(def, r.Bare()) {
 		r = cause
-		def, _ = b.Policy.Load().Definition(r.Definition)
+		def, _ = b.Ledger.Policy.Load().Definition(r.Definition)
 	}
 	if reason := r.Text(records.FieldRestricted); reason != "" {
 		return reason
 	}
 	for i := range def.Fields {
 		f := &def.Fields[i]
-		if m, ok := b.Kinds.Embedded.Mapping(f.Table + "_to_" + records.TableRestrictedReason); ok && m.Map(r.Text(f.Key)) != "" {
+		if m, ok := b.Ledger.Kinds.Embedded.Mapping(f.Table + "_to_" + records.TableRestrictedReason); ok && m.Map(r.Text(f.Key)) != "" {
 			return m.Map(r.Text(f.Key))
 		}
 	}
@@ -67,7 +67,7 @@ const Informed = lookup.Informed
 // protecting drafts the steps that restrict either of two matters as the other
 // is. What another box writes is left to that.
 func (b *Matters) protecting(d *Draft, r *domain.Record, other envelope.RecordID) (own, others *Draft, err error) {
-	o, def, err := b.Visible(b.Policy.Load(), d.Caller.Subject, other)
+	o, def, err := b.Lookup.Visible(b.Ledger.Policy.Load(), d.Caller.Subject, other)
 	if errors.Is(err, errs.ErrNotFound) {
 		return nil, nil, nil
 	}
@@ -98,8 +98,8 @@ func shutsOut(p *policy.Policy, c policy.Caller, restriction *Draft, r *domain.R
 func (b *Matters) restrict(def *domain.Definition, r *domain.Record, reason string) (*Draft, error) {
 	step, ok := records.StepOf(def, domain.Restate)
 	if reason == "" || reason == Informed || !ok || !records.MayRestrict(def, reason) || domain.Restricted(def, r) || r.Merged() || r.Erased ||
-		!b.Sits(r.Custodian) {
+		!b.Ledger.HoldsSeat(r.Custodian) {
 		return nil, nil
 	}
-	return b.DraftStep(b.BoxCallerFor(r.Custodian), r.ID, step, "", Input{Fields: map[string]any{records.FieldRestricted: reason}})
+	return b.DraftStep(b.Ledger.SystemCaller(r.Custodian), r.ID, step, "", Input{Fields: map[string]any{records.FieldRestricted: reason}})
 }

@@ -10,7 +10,7 @@ import (
 // react does what follows from committed steps. A failure here leaves them committed.
 func (b *Matters) react(ctx context.Context, w *write) (err error) {
 	if w.audit != nil {
-		if err := b.NoteFor(w.Caller.User, *w.audit); err != nil {
+		if err := b.Ledger.AuditUser(w.Caller.User, *w.audit); err != nil {
 			return err
 		}
 	}
@@ -19,7 +19,7 @@ func (b *Matters) react(ctx context.Context, w *write) (err error) {
 		if w.records[i] == nil {
 			continue // The request is a repetition.
 		}
-		if w.records[i], err = b.Protect(w.records[i]); err != nil {
+		if w.records[i], err = b.Ledger.Protect(w.records[i]); err != nil {
 			return err
 		}
 		r := w.records[i]

@@ -20,7 +20,7 @@ const recalledJob = "keys.recalled"
 
 // owesLaterCustodian reports whether a matter may have left this box's tenant without all keys, and lacks a current grant.
 func (b *Matters) owesLaterCustodian(p *policy.Policy, r *domain.Record) bool {
-	former := b.Organisation()
+	former := b.Ledger.Organisation()
 	if r.Epoch < 2 || r.Erased || r.Refused || r.Custodian == former || r.OwesContent(p, former) {
 		return false
 	}
@@ -47,10 +47,10 @@ func (b *Matters) owesLaterCustodian(p *policy.Policy, r *domain.Record) bool {
 // owesLateWords reports whether an undecided step of this box has words under a key that no standing step uses, and the custodian
 // has had no grant since. The box notes that debt when the step is ordered, but a restart forgets it.
 func (b *Matters) owesLateWords(r *domain.Record) bool {
-	if len(r.Late) == 0 || r.Erased || r.Refused || b.Sits(r.Custodian) {
+	if len(r.Late) == 0 || r.Erased || r.Refused || b.Ledger.HoldsSeat(r.Custodian) {
 		return false
 	}
-	own, standing := b.ID.Origin(), *r
+	own, standing := b.Ledger.ID.Origin(), *r
 	standing.Late = nil
 	given := ledger.AllSealed(&standing)
 	isNew := func(f envelope.SealedField) bool {
@@ -60,7 +60,7 @@ func (b *Matters) owesLateWords(r *domain.Record) bool {
 		granted := func(e domain.Entry) bool {
 			return e.Effect == domain.GrantContent && e.Target == r.Custodian && e.Op.Origin == own && e.Op.Compare(l.Op) > 0
 		}
-		return l.Op.Origin == own && l.Op.Incarnation <= b.ID.Incarnation() && slices.ContainsFunc(l.Sealed, isNew) &&
+		return l.Op.Origin == own && l.Op.Incarnation <= b.Ledger.ID.Incarnation() && slices.ContainsFunc(l.Sealed, isNew) &&
 			!slices.ContainsFunc(r.Appended, granted)
 	})
 }
@@ -68,9 +68,9 @@ func (b *Matters) owesLateWords(r *domain.Record) bool {
 // workedSince reports whether this box may have drawn or received keys of a matter after a grant. Notes count only where the
 // matter may have been here again, since those on another tenant's matter are sealed for that tenant.
 func (b *Matters) workedSince(r *domain.Record, grant envelope.OpID) bool {
-	own := b.ID.Origin()
+	own := b.Ledger.ID.Origin()
 	later := func(e domain.Entry) bool { // No grant from here can follow what a clone with a higher incarnation wrote.
-		return e.Op.Origin == own && e.Op.Incarnation <= b.ID.Incarnation() && (grant.Origin != own || e.Op.Compare(grant) > 0)
+		return e.Op.Origin == own && e.Op.Incarnation <= b.Ledger.ID.Incarnation() && (grant.Origin != own || e.Op.Compare(grant) > 0)
 	}
 	return slices.ContainsFunc(r.Steps, later) ||
 		r.Epoch > 2 && slices.ContainsFunc(r.Appended, func(e domain.Entry) bool { return len(e.Sealed) > 0 && later(e) })
@@ -78,14 +78,14 @@ func (b *Matters) workedSince(r *domain.Record, grant envelope.OpID) bool {
 
 // followRecall does what a change of custodian leaves to this box. An accusation that came here may need a handler at once.
 func (b *Matters) followRecall(ctx context.Context, r *domain.Record) error {
-	if def, known := b.Policy.Load().Definition(r.Definition); known && r.Epoch > 1 && b.Sits(r.Custodian) {
+	if def, known := b.Ledger.Policy.Load().Definition(r.Definition); known && r.Epoch > 1 && b.Ledger.HoldsSeat(r.Custodian) {
 		if err := b.callForHandler(def, r); err != nil && !ledger.Unreadable(err) { // The grant of the keys brings it here again.
 			return err
 		}
 	}
 	if b.owesLateWords(r) {
-		b.County.Debts.Add(ledger.Debt{Record: r.ID, Tenant: r.Custodian})
-		if err := b.GrantOwed(ctx); err != nil {
+		b.Ledger.County.Debts.Add(ledger.Debt{Record: r.ID, Tenant: r.Custodian})
+		if err := b.Custody.GrantOwed(ctx); err != nil {
 			return err
 		}
 	}
@@ -93,26 +93,26 @@ func (b *Matters) followRecall(ctx context.Context, r *domain.Record) error {
 }
 
 func (b *Matters) grantLaterCustodian(ctx context.Context, r *domain.Record) error {
-	p := b.Policy.Load()
+	p := b.Ledger.Policy.Load()
 	if !b.owesLaterCustodian(p, r) || !slices.Contains(p.MemberTenants(), r.Custodian) {
 		return nil
 	}
-	if _, hasKey := b.Grantee(p, r.Custodian); !hasKey {
+	if _, hasKey := b.Ledger.Grantee(p, r.Custodian); !hasKey {
 		return jobs.ErrNotYet
 	}
-	return b.Do(ctx, func(t *Turn) error { return t.GrantContent(r, r.Custodian) })
+	return b.Transact(ctx, func(t *Turn) error { return t.GrantContent(r, r.Custodian) })
 }
 
 // eachOpenElsewhere visits the open matters of the other tenants.
 func (b *Matters) eachOpenElsewhere(_ context.Context, visit func(envelope.RecordID) error) error {
-	p := b.Policy.Load()
+	p := b.Ledger.Policy.Load()
 	var lists [][]byte
-	for _, tenant := range slices.DeleteFunc(p.MemberTenants(), func(t string) bool { return t == b.Organisation() }) {
+	for _, tenant := range slices.DeleteFunc(p.MemberTenants(), func(t string) bool { return t == b.Ledger.Organisation() }) {
 		for _, kind := range p.MatterKinds() {
 			lists = append(lists, records.KeyOf("o", tenant, kind))
 		}
 	}
-	for rows := b.Sweep(false, lists...); ; {
+	for rows := b.Lookup.MergeIndexes(false, lists...); ; {
 		hit, more, err := rows.Next()
 		if err != nil || !more {
 			return err

@@ -50,9 +50,9 @@ func (rd *Reader) unknownEntry(path string, f *domain.Field) {
 // entry finds what an id stands for today: a merged entry answers for its
 // former ones.
 func (rd *Reader) entry(f *domain.Field, id envelope.RecordID) (envelope.RecordID, string, error) {
-	r, err := rd.Box.Record(id)
+	r, err := rd.Box.Ledger.Record(id)
 	for err == nil && r.Merged() {
-		r, err = rd.Box.Record(r.Parent)
+		r, err = rd.Box.Ledger.Record(r.Parent)
 	}
 	if err != nil {
 		return id, "", err
@@ -62,6 +62,6 @@ func (rd *Reader) entry(f *domain.Field, id envelope.RecordID) (envelope.RecordI
 		lookup.See(rd.P, rd.By.Subject, def, r).Sight < domain.SightText {
 		return id, "", errs.ErrNotFound
 	}
-	values, err := rd.Box.PlainValues(r, domain.FieldTitle)
+	values, err := rd.Box.Lookup.PlainValues(r, domain.FieldTitle)
 	return r.ID, records.Text(values[domain.FieldTitle]), err
 }

@@ -19,7 +19,7 @@ func TestStepThatChangesNothing(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	rules := apptest.New(t).Policy.Load()
+	rules := apptest.New(t).Ledger.Policy.Load()
 	for _, x := range []struct {
 		kind, step, state string
 		nothing           bool

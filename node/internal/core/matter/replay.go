@@ -16,14 +16,14 @@ func (b *Matters) replay(_ context.Context, w *write) error {
 	if w.Caller.Key == "" || w.Step == "" {
 		return nil
 	}
-	claim, known, err := b.Claim(ledger.RequestKey(w.Caller))
+	claim, known, err := b.Ledger.Claim(ledger.RequestKey(w.Caller))
 	if err != nil || !known {
 		return err
 	}
-	if err := b.Repeats(claim, w.Step, w.mac); err != nil {
+	if err := b.Ledger.Repeats(claim, w.Step, w.mac); err != nil {
 		return err
 	}
-	r, err := b.Answered(claim)
+	r, err := b.Ledger.Answered(claim)
 	w.finish(r)
 	return err
 }
@@ -34,7 +34,7 @@ func (b *Matters) requestMAC(parts ...any) []byte {
 	if err != nil {
 		panic(fmt.Sprintf("service: request of unencodable type: %v", err)) // inputs come from JSON
 	}
-	return seal.MAC(b.Keys.Requests, body)
+	return seal.MAC(b.Ledger.Keys.Requests, body)
 }
 
 // unsalted leaves the password out, because its hash differs each time.

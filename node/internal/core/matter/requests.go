@@ -55,13 +55,13 @@ func (b *Matters) StepWith(
 	return b.result(ctx, &write{Request: q, mac: b.requestMAC(id.String(), step, seen, in), plan: b.planStep})
 }
 
-// Submit writes one draft, and returns its record.
-func (b *Matters) Submit(ctx context.Context, d *Draft) (*domain.Record, error) {
+// SubmitOne writes one draft, and returns its record.
+func (b *Matters) SubmitOne(ctx context.Context, d *Draft) (*domain.Record, error) {
 	return b.result(ctx, submission([]*Draft{d}))
 }
 
-// SubmitAll writes all drafts or none, and returns the record after each. Of a repeated request only the first is set.
-func (b *Matters) SubmitAll(ctx context.Context, drafts []*Draft) ([]*domain.Record, error) {
+// Submit writes all drafts or none, and returns the record after each. Of a repeated request only the first is set.
+func (b *Matters) Submit(ctx context.Context, drafts ...*Draft) ([]*domain.Record, error) {
 	w := submission(drafts)
 	if err := b.execute(ctx, w); err != nil {
 		return nil, err

@@ -20,14 +20,14 @@ import (
 // one where the first came with an import that was undone.
 func (b *Matters) OrganisationID(code string) (envelope.RecordID, error) {
 	for id := records.DivisionID(code); ; id = records.DivisionID(id.String()) {
-		r, err := b.Record(id)
+		r, err := b.Ledger.Record(id)
 		if errors.Is(err, errs.ErrNotFound) {
 			return id, nil
 		}
 		if err != nil {
 			return id, err
 		}
-		if counts, err := b.Imported(r); counts || err != nil {
+		if counts, err := b.Ledger.InEffect(r); counts || err != nil {
 			return id, err
 		}
 	}
@@ -79,14 +79,15 @@ func (b *Matters) AdoptDefinition(ctx context.Context, c policy.Caller, yaml []b
 		return nil, err
 	}
 	c = c.One()
-	if r, err := b.Did(c, func(r *domain.Record) bool { return r.ID == policy.DefinitionID(catalog.Hash(def)) }); r != nil || err != nil {
+	if r, err := b.Ledger.Did(c, func(r *domain.Record) bool { return r.ID == policy.DefinitionID(catalog.Hash(def)) }); r != nil ||
+		err != nil {
 		return def, err
 	}
-	if cur, ok := b.Policy.Load().Current[def.ID]; ok && cur.Version >= def.Version {
+	if cur, ok := b.Ledger.Policy.Load().Current[def.ID]; ok && cur.Version >= def.Version {
 		return nil, &errs.InputError{Fields: []errs.FieldError{{Path: "version", Code: "old_version", Message: domain.Text{
 			ZH: fmt.Sprintf("版本号应大于现用的 %d", cur.Version), EN: fmt.Sprintf("The version must be above %d, which is in use.", cur.Version)}}}}
 	}
-	if err := b.Policy.Load().NeedLevel(def.Level); err != nil {
+	if err := b.Ledger.Policy.Load().NeedLevel(def.Level); err != nil {
 		return nil, err
 	}
 	return def, b.Adopt(ctx, c, def, string(yaml))
@@ -94,5 +95,6 @@ func (b *Matters) AdoptDefinition(ctx context.Context, c policy.Caller, yaml []b
 
 // Technician returns the caller that stands for root at the box's own terminal.
 func (b *Matters) Technician() policy.Caller {
-	return policy.Caller{Subject: domain.Subject{Grants: []domain.Grant{{Role: domain.RoleTechnician, Organisation: b.ID.Organisation()}}}}
+	return policy.Caller{Subject: domain.Subject{Grants: []domain.Grant{{Role: domain.RoleTechnician,
+		Organisation: b.Ledger.ID.Organisation()}}}}
 }

@@ -95,15 +95,15 @@ func lacksNumber(r *domain.Record) bool {
 
 // numberTakenOver gives such a matter the next number of the tenant that has it.
 func (b *Matters) numberTakenOver(ctx context.Context, changed *domain.Record) error {
-	if !lacksNumber(changed) || !b.Sits(changed.Custodian) || !b.Policy.Load().IsCasework(changed.Definition.ID) {
+	if !lacksNumber(changed) || !b.Ledger.HoldsSeat(changed.Custodian) || !b.Ledger.Policy.Load().IsCasework(changed.Definition.ID) {
 		return nil
 	}
-	return b.Do(ctx, func(t *Turn) error {
+	return b.Transact(ctx, func(t *Turn) error {
 		r, err := t.Record(changed.ID)
 		if err != nil || !lacksNumber(r) || r.Custodian != changed.Custodian {
 			return err
 		}
-		now, _ := b.Clock.Now()
+		now, _ := b.Ledger.Clock.Now()
 		return t.Renumber(r, "", now, map[string]any{domain.InReason: reasonMoved})
 	})
 }

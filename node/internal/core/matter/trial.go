@@ -9,11 +9,11 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/lib/errs"
 )
 
-// TryGuards holds a draft that was read to the guards that the writer would ask under a policy, and writes nothing.
+// Validate holds a draft that was read to the guards that the writer would ask under a policy, and writes nothing.
 // r is nil for a new record.
-func (b *Matters) TryGuards(p *policy.Policy, d *Draft, r *domain.Record) error {
+func (b *Matters) Validate(p *policy.Policy, d *Draft, r *domain.Record) error {
 	d.Trial = true
-	t := &Turn{b.IdleTurnUnder(p), b}
+	t := &Turn{b.Ledger.IdleTurnUnder(p), b}
 	return t.validate(d, r)
 }
 
@@ -28,15 +28,15 @@ func (b *Matters) TryAmend(p *policy.Policy, c policy.Caller, r *domain.Record, 
 		return errs.ErrState
 	}
 	d := &Draft{Caller: c, Def: def, Ref: ref, Step: s, Record: r.ID}
-	t := &Turn{b.IdleTurnUnder(p), b}
+	t := &Turn{b.Ledger.IdleTurnUnder(p), b}
 	actor, ok := t.actor(d, r)
 	if !ok || !policy.MayTake(p, c, def, s, r) {
 		return errs.ErrForbidden
 	}
-	if err := b.Read(p, d, in); err != nil {
+	if err := b.ParseValues(p, d, in); err != nil {
 		return err
 	}
-	if err := b.TryGuards(p, d, r); err != nil {
+	if err := b.Validate(p, d, r); err != nil {
 		return err
 	}
 	others, err := b.featureCompanions(d, r)
@@ -59,8 +59,8 @@ func (b *Matters) TryAmend(p *policy.Policy, c policy.Caller, r *domain.Record, 
 
 // TrialOperation returns the operation of a draft that was read, to be folded and never written. Its texts are not sealed.
 func (b *Matters) TrialOperation(p *policy.Policy, d *Draft, actor envelope.Actor) *envelope.Operation {
-	now, _ := b.Clock.Now()
-	op := &envelope.Operation{Origin: b.ID.Origin(), Incarnation: b.ID.Incarnation(), Record: d.Record, Class: envelope.ClassA,
+	now, _ := b.Ledger.Clock.Now()
+	op := &envelope.Operation{Origin: b.Ledger.ID.Origin(), Incarnation: b.Ledger.ID.Incarnation(), Record: d.Record, Class: envelope.ClassA,
 		Step: d.Step.ID, Definition: d.Ref, Open: maps.Clone(d.Values.Open), Epoch: 1, At: now, Actor: actor,
 		SeatTerm: p.Seat(p.TenantOf(actor.Organisation)).Term}
 	for _, text := range d.Values.Text {

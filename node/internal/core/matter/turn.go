@@ -14,9 +14,9 @@ type Turn struct {
 	Box *Matters
 }
 
-// Do runs fn in the writer's order and returns when its operations are
+// Transact runs fn in the writer's order and returns when its operations are
 // durable. fn must not block.
-func (b *Matters) Do(ctx context.Context, fn func(*Turn) error) error {
+func (b *Matters) Transact(ctx context.Context, fn func(*Turn) error) error {
 	return b.Ledger.Do(ctx, func(t *ledger.Turn) error { return fn(&Turn{t, b}) })
 }
 
@@ -26,5 +26,5 @@ func (t *Turn) Record(id envelope.RecordID) (*domain.Record, error) {
 	if err != nil {
 		return nil, err
 	}
-	return t.Box.Protect(r)
+	return t.Box.Ledger.Protect(r)
 }

@@ -23,7 +23,7 @@ func (b *Matters) Undoable(
 	def *domain.Definition,
 	r *domain.Record,
 ) (step *domain.Entry, as envelope.Actor, until int64) {
-	now, _ := b.Clock.Now()
+	now, _ := b.Ledger.Clock.Now()
 	for _, g := range c.Grants {
 		as = envelope.Actor{User: c.User, Organisation: g.Organisation, Role: g.Role}
 		last, ok := r.Undoable(def, as)
@@ -45,14 +45,14 @@ func (b *Matters) Undoable(
 // Undo takes back the caller's own step, the newest on the record, of which
 // seen is the version. Asking again changes nothing.
 func (b *Matters) Undo(ctx context.Context, c policy.Caller, id envelope.RecordID, seen string) error {
-	if _, _, err := b.Visible(b.Policy.Load(), c.Subject, id); err != nil {
+	if _, _, err := b.Lookup.Visible(b.Ledger.Policy.Load(), c.Subject, id); err != nil {
 		return err
 	}
-	version, err := b.ParseVersion(seen)
+	version, err := b.Lookup.ParseVersion(seen)
 	if err != nil {
 		return err
 	}
-	return b.Do(ctx, func(t *Turn) error {
+	return b.Transact(ctx, func(t *Turn) error {
 		r, err := t.Record(id)
 		if err != nil {
 			return err

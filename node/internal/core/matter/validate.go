@@ -125,7 +125,7 @@ func (b *Matters) deriveTypes(def *domain.Definition, v *Values) {
 	if _, has := def.FieldAt(FieldMOJ); !ok || !has || v.Open[FieldMOJ] != nil {
 		return
 	}
-	if m, ok := b.Kinds.Embedded.Mapping(MappingMOJ); ok {
+	if m, ok := b.Ledger.Kinds.Embedded.Mapping(MappingMOJ); ok {
 		v.Open[FieldMOJ] = m.Map(dispute)
 	}
 }

@@ -14,10 +14,10 @@ import (
 // RaiseLevel brings the newer rules of this release into force on a box that
 // lives alone. From then on the release before does not read what it writes.
 func (b *Matters) RaiseLevel(ctx context.Context, level uint16) error {
-	if b.InCounty() || level <= b.OwnLevel() || level > envelope.Level {
+	if b.Ledger.InCounty() || level <= b.Ledger.OwnLevel() || level > envelope.Level {
 		return custody.ErrLevel
 	}
-	if err := b.KeepLevel(level); err != nil {
+	if err := b.Custody.KeepLevel(level); err != nil {
 		return err
 	}
 	return b.AdoptDefinitions(ctx)
@@ -27,17 +27,17 @@ func (b *Matters) RaiseLevel(ctx context.Context, level uint16) error {
 // lacks them or has an older version, as far as the level in force goes.
 // Alone a box agrees with itself; in a county its own box does it for all.
 func (b *Matters) AdoptDefinitions(ctx context.Context) error {
-	b.Adopting.Lock()
-	defer b.Adopting.Unlock()
-	if !b.AdoptsKinds() {
+	b.Custody.Adopting.Lock()
+	defer b.Custody.Adopting.Unlock()
+	if !b.Custody.AdoptsKinds() {
 		return nil
 	}
-	p := b.Policy.Load()
-	for _, k := range b.Kinds.Embedded.KindsAt(b.Level()) {
+	p := b.Ledger.Policy.Load()
+	for _, k := range b.Ledger.Kinds.Embedded.KindsAt(b.Ledger.Level()) {
 		if cur, ok := p.Current[k.Definition.ID]; ok && cur.Version >= k.Definition.Version {
 			continue
 		}
-		if err := b.Adopt(ctx, b.BoxCaller(), k.Definition, string(k.Source)); err != nil {
+		if err := b.Adopt(ctx, b.Ledger.OwnCaller(), k.Definition, string(k.Source)); err != nil {
 			return fmt.Errorf("service: adopt kind %s: %w", k.Definition.ID, err)
 		}
 	}
@@ -47,14 +47,14 @@ func (b *Matters) AdoptDefinitions(ctx context.Context) error {
 // FollowLevel adopts the kinds that waited for a level which has come into
 // force since the box looked last.
 func (b *Matters) FollowLevel(ctx context.Context) error {
-	level := b.Level()
-	if level <= max(uint16(b.Followed.Load()), ledger.FirstLevel) {
+	level := b.Ledger.Level()
+	if level <= max(uint16(b.Custody.Followed.Load()), ledger.FirstLevel) {
 		return nil
 	}
 	if err := b.AdoptDefinitions(ctx); err != nil {
 		return err
 	}
-	b.Followed.Store(uint32(level))
+	b.Custody.Followed.Store(uint32(level))
 	return nil
 }
 
@@ -66,7 +66,7 @@ func (b *Matters) underNewRules(d *Draft, r *domain.Record) *Draft {
 		return nil // the fold refuses the step then
 	}
 	step, _ := d.Def.Step(id)
-	return &Draft{Caller: b.BoxCallerFor(r.Custodian), Def: d.Def, Ref: d.Ref, Step: step, Record: r.ID}
+	return &Draft{Caller: b.Ledger.SystemCaller(r.Custodian), Def: d.Def, Ref: d.Ref, Step: step, Record: r.ID}
 }
 
 // onlyRenewedSince reports whether all that followed a step is the box's move of the record to a newer version of its kind.

@@ -38,22 +38,22 @@ type edition struct {
 
 // Author is whose own figures count: the county's, or those of a box alone.
 func (t *Tally) Author() string {
-	if p := t.box.Policy.Load(); p.Members != nil {
-		return cmp.Or(p.Members.County, t.box.Organisation())
+	if p := t.box.Ledger.Policy.Load(); p.Members != nil {
+		return cmp.Or(p.Members.County, t.box.Ledger.Organisation())
 	}
-	return t.box.Organisation()
+	return t.box.Ledger.Organisation()
 }
 
 // Own is the text of the figures that were added, and its record.
 func (t *Tally) Own() (text string, set envelope.RecordID, err error) {
-	if err := t.box.Listed(); err != nil {
+	if err := t.box.Ledger.Refresh(); err != nil {
 		return "", set, err
 	}
-	hits, err := t.box.Store.Scan(records.KeyOf("c", t.Author(), KindSet), nil, false, 1)
+	hits, err := t.box.Ledger.Store.Scan(records.KeyOf("c", t.Author(), KindSet), nil, false, 1)
 	if err != nil || len(hits) == 0 {
 		return "", set, err
 	}
-	r, err := t.box.Record(hits[0].ID)
+	r, err := t.box.Ledger.Record(hits[0].ID)
 	if err != nil {
 		return "", set, err
 	}
@@ -66,13 +66,13 @@ func (t *Tally) With(text string) (*figure.Catalogue, error) {
 	if err != nil {
 		return nil, err
 	}
-	p := t.box.Policy.Load()
+	p := t.box.Ledger.Policy.Load()
 	var casework figure.Kinds
 	for _, id := range p.Casework() {
 		def, _, _ := p.Kind(id)
 		casework = append(casework, def)
 	}
-	return shipped.With([]byte(text), casework, t.box.Kinds.Embedded.HasCode)
+	return shipped.With([]byte(text), casework, t.box.Ledger.Kinds.Embedded.HasCode)
 }
 
 // Catalogue is the figures in force.
@@ -85,7 +85,7 @@ func (t *Tally) Catalogue() (*figure.Catalogue, error) {
 }
 
 func (t *Tally) edition() (*edition, error) {
-	p := t.box.Policy.Load()
+	p := t.box.Ledger.Policy.Load()
 	text, set, err := t.Own()
 	if last := t.last.Load(); err != nil || last != nil && last.policy == p && last.set == set {
 		return last, err
@@ -94,12 +94,12 @@ func (t *Tally) edition() (*edition, error) {
 	if e.Catalogue, e.flawed = t.With(text); e.Catalogue == nil {
 		return nil, e.flawed
 	}
-	generation, err := t.box.Store.Generation()
+	generation, err := t.box.Ledger.Store.Generation()
 	if err != nil {
 		return nil, err
 	}
 	sum := sha256.New()
-	fmt.Fprint(sum, version, generation, p.Years, t.box.Kinds.Profiles)
+	fmt.Fprint(sum, version, generation, p.Years, t.box.Ledger.Kinds.Profiles)
 	if err := json.NewEncoder(sum).Encode(e.All); err != nil {
 		return nil, err
 	}

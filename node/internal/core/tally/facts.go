@@ -18,12 +18,12 @@ import (
 // Facts are what a record adds to the figures. An accusation adds nothing: the accused
 // reads them too.
 func (t *Tally) Facts(c *figure.Catalogue, r *domain.Record) (figure.Facts, error) {
-	p := t.box.Policy.Load()
+	p := t.box.Ledger.Policy.Load()
 	def, known := p.Definition(r.Definition)
 	if !known || !policy.IsMatter(def) || def.Family == domain.FamilyNotice || domain.Accuses(def, r) {
 		return figure.Facts{}, nil
 	}
-	if counts, err := t.box.Imported(r); err != nil || !counts {
+	if counts, err := t.box.Ledger.InEffect(r); err != nil || !counts {
 		return figure.Facts{}, err
 	}
 	m := figure.Matter{Record: r, Def: def, Rules: p, CameUp: ledger.CameUp(r), Above: policy.ParentAt(p, r.Reporter, r.CreatedAt)}
@@ -43,7 +43,7 @@ func (t *Tally) addRounds(p *policy.Policy, m *figure.Matter, c *domain.Clock) e
 	if err != nil || len(events) == 0 {
 		return err
 	}
-	profiles, err := t.box.ProfilesOf(m.Def)
+	profiles, err := t.box.Ledger.ProfilesOf(m.Def)
 	if err != nil {
 		return err
 	}
@@ -73,12 +73,12 @@ func (t *Tally) addRounds(p *policy.Policy, m *figure.Matter, c *domain.Clock) e
 // Case is what a record says to the monthly table; nil unless it is a mediation that was
 // accepted.
 func (t *Tally) Case(r *domain.Record) (*report.Case, error) {
-	p := t.box.Policy.Load()
+	p := t.box.Ledger.Policy.Load()
 	def, known := p.Definition(r.Definition)
 	if !known || def.ID != records.KindMediation || records.Void(r) {
 		return nil, nil
 	}
-	deadlines, err := t.box.Deadlines(p, def, r)
+	deadlines, err := t.box.Ledger.Deadlines(p, def, r)
 	if err != nil {
 		return nil, err
 	}
@@ -100,7 +100,7 @@ func (t *Tally) Case(r *domain.Record) (*report.Case, error) {
 func (t *Tally) StatisticsOf(c *report.Case) string {
 	const other = "99"
 	filed := len(c.Type) == 2 || strings.HasSuffix(c.Type, other) || strings.HasPrefix(c.Type, "10")
-	if m, ok := t.box.Kinds.Embedded.Mapping(matter.MappingMOJ); ok && (c.Statistics == "" || c.Statistics == other && filed) {
+	if m, ok := t.box.Ledger.Kinds.Embedded.Mapping(matter.MappingMOJ); ok && (c.Statistics == "" || c.Statistics == other && filed) {
 		return m.Map(c.Type)
 	}
 	return c.Statistics

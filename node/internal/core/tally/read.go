@@ -33,11 +33,11 @@ type Reader struct {
 // Read counts what is new, and reads. heard names the tenants, and up to when all of
 // each is known. It is errs.ErrBehind while a large box counts for the first time.
 func (t *Tally) Read(ctx context.Context, heard map[string]int64, read func(*Reader) error) error {
-	behind := t.box.CarriedIn(ctx)
+	behind := t.box.Ledger.CarriedIn(ctx)
 	if behind != nil && !errors.Is(behind, errs.ErrBehind) {
 		return behind
 	}
-	change, err := t.box.Store.Head()
+	change, err := t.box.Ledger.Store.Head()
 	if err != nil {
 		return err
 	}
@@ -57,7 +57,7 @@ func (t *Tally) Read(ctx context.Context, heard map[string]int64, read func(*Rea
 		r.AsOf, r.counted = h.AsOf, h.Figures
 		r.all = !slices.ContainsFunc(h.Tenants, func(tenant string) bool { return !r.reads(tenant) })
 		if r.Current = behind == nil && h.Change >= change && h.Edition == e.name; r.Current {
-			r.AsOf, _ = t.box.Clock.Now()
+			r.AsOf, _ = t.box.Ledger.Clock.Now()
 		}
 		r.keep(read(r))
 		return r.err
@@ -70,7 +70,7 @@ func (t *Tally) Read(ctx context.Context, heard map[string]int64, read func(*Rea
 
 // await returns when everything is counted, or at once during a long recount.
 func (t *Tally) await(ctx context.Context) error {
-	if t.box.Opts.Still {
+	if t.box.Ledger.Opts.Still {
 		return errs.ErrBehind
 	}
 	if t.lagging.Load() {
@@ -85,7 +85,7 @@ func (t *Tally) await(ctx context.Context) error {
 			return nil
 		case <-ctx.Done():
 			return ctx.Err()
-		case <-t.box.Lifecycle.Closing:
+		case <-t.box.Ledger.Lifecycle.Closing:
 			return errs.ErrStopping
 		}
 	}

@@ -49,8 +49,8 @@ type Tally struct {
 // New adds the counting to a box.
 func New(box *matter.Matters) *Tally {
 	t := &Tally{box: box, asks: make(chan chan struct{})}
-	box.Added.Jobs.Add(jobs.Job{Name: "figures.count", InTrial: true, Run: t.follow})
-	box.Added.Health = append(box.Added.Health, t.health)
+	box.Ledger.Added.Jobs.Add(jobs.Job{Name: "figures.count", InTrial: true, Run: t.follow})
+	box.Ledger.Added.Health = append(box.Ledger.Added.Health, t.health)
 	return t
 }
 
@@ -94,7 +94,7 @@ type look struct {
 // standBack waits while people, an import or the county's order keep the box busy.
 func (t *Tally) standBack(ctx context.Context, last *look) {
 	for range patience {
-		head, err := t.box.Store.Head()
+		head, err := t.box.Ledger.Store.Head()
 		calm := err != nil || float64(head-last.head) < max(1, pouring*time.Since(last.at).Seconds()) // the round says what failed
 		if *last = (look{head, time.Now()}); calm {
 			return
@@ -113,13 +113,13 @@ func (t *Tally) standBack(ctx context.Context, last *look) {
 // round counts one batch of changes, and returns how many are left at most.
 // For a reader it counts all of them, or none if they are too many to wait for.
 func (t *Tally) round(forReader bool) (left uint64) {
-	head, err := t.box.Store.Head()
-	for more := err == nil; more; more = err == nil && left > 0 && forReader && left <= awaited && !t.box.Stopping() {
+	head, err := t.box.Ledger.Store.Head()
+	for more := err == nil; more; more = err == nil && left > 0 && forReader && left <= awaited && !t.box.Ledger.Stopping() {
 		left, err = t.step(head, forReader)
 	}
-	failed := err != nil && !errors.Is(err, errs.ErrFull) && !t.box.Stopping() // a full disk is said already
+	failed := err != nil && !errors.Is(err, errs.ErrFull) && !t.box.Ledger.Stopping() // a full disk is said already
 	if t.failing.Store(failed); failed {
-		t.box.Log.Warn("figures were not counted", "err", err)
+		t.box.Ledger.Log.Warn("figures were not counted", "err", err)
 	}
 	return left
 }
@@ -152,24 +152,24 @@ func (t *Tally) step(head uint64, forReader bool) (left uint64, err error) {
 
 // noteBacklog returns how many changes a book lacks at most, and tells readers whether to wait for them.
 func (t *Tally) noteBacklog(b *book, head uint64) uint64 {
-	left := min(head-min(b.Change, head), uint64(t.box.Figures().Records))
+	left := min(head-min(b.Change, head), uint64(t.box.Ledger.Figures().Records))
 	t.lagging.Store(left > awaited)
 	return left
 }
 
 // count enters the next changes.
 func (t *Tally) count(b *book, e *edition, upTo uint64) error {
-	if err := t.box.Storage.Space.Take(0); err != nil {
+	if err := t.box.Ledger.Storage.Space.Take(0); err != nil {
 		return err
 	}
-	changes, err := t.box.Store.Changes(b.Change, together)
+	changes, err := t.box.Ledger.Store.Changes(b.Change, together)
 	if err != nil {
 		return err
 	}
 	h := head{Edition: e.name, Change: upTo, AsOf: b.AsOf}
 	changed := make(map[envelope.RecordID]figure.Facts, len(changes))
 	for _, c := range changes {
-		r, err := t.box.Record(c.Record)
+		r, err := t.box.Ledger.Record(c.Record)
 		if err == nil {
 			changed[c.Record], err = t.Facts(e.Catalogue, r)
 		}
@@ -181,7 +181,7 @@ func (t *Tally) count(b *book, e *edition, upTo uint64) error {
 		h.Figures = append(h.Figures, f.ID)
 	}
 	if h.Change >= upTo {
-		h.AsOf, _ = t.box.Clock.Now()
+		h.AsOf, _ = t.box.Ledger.Clock.Now()
 	}
 	return t.noteDamage(b.enter(e.Catalogue, changed, h))
 }
@@ -193,12 +193,12 @@ func (t *Tally) noteDamage(err error) error {
 	return err
 }
 
-func (t *Tally) path(name string) string { return filepath.Join(t.box.Opts.Dir, name) }
+func (t *Tally) path(name string) string { return filepath.Join(t.box.Ledger.Opts.Dir, name) }
 
 // bookOf is the book in which an edition is counted.
 func (t *Tally) bookOf(e *edition, head uint64) (*book, error) {
 	if t.damaged.Swap(false) {
-		t.box.Log.Warn("the figures are damaged, and counted anew")
+		t.box.Ledger.Log.Warn("the figures are damaged, and counted anew")
 		if err := errors.Join(t.close(), os.RemoveAll(t.path(fileShown)), os.RemoveAll(t.path(fileNext))); err != nil {
 			return nil, err
 		}
@@ -215,7 +215,7 @@ func (t *Tally) bookOf(e *edition, head uint64) (*book, error) {
 			return b, nil
 		}
 	}
-	err := errors.Join(shut(&t.next), os.RemoveAll(t.path(fileNext)), t.box.Storage.Space.Take(0))
+	err := errors.Join(shut(&t.next), os.RemoveAll(t.path(fileNext)), t.box.Ledger.Storage.Space.Take(0))
 	if err == nil {
 		t.next, err = openBook(t.path(fileNext))
 	}
@@ -229,7 +229,7 @@ func (t *Tally) reopen(name string) *book {
 	}
 	b, err := openBook(t.path(name))
 	if err != nil {
-		t.box.Log.Warn("the figures cannot be read, and are counted anew", "err", err)
+		t.box.Ledger.Log.Warn("the figures cannot be read, and are counted anew", "err", err)
 	}
 	return b
 }

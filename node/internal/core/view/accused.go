@@ -26,7 +26,7 @@ func (v *Viewer) GoesTo(def *domain.Definition, fields map[string]any) []string 
 	if rd.Accused(field, fields[domain.FieldAccused]); len(rd.Out.Text) == 0 {
 		return nil
 	}
-	tenant := v.Policy.HomeOf(v.Caller, v.Box.Organisation())
+	tenant := v.Policy.HomeOf(v.Caller, v.Box.Ledger.Organisation())
 	chosen, _ := matter.StringList(fields[domain.FieldAssigned])
 	named := append(slices.Clone(chosen), v.Caller.User.String())
 	r := &domain.Record{CreatedBy: v.Caller.User, Custodian: tenant, Holder: tenant}
@@ -73,7 +73,7 @@ func (v *Viewer) Protect(def *domain.Definition, fields map[string]any) (*api.Pr
 			fmt.Fprintln(&said, text)
 		}
 	}
-	cues, err := v.Box.CuesIn(v.Policy.TenantOfCaller(v.Caller), said.String())
+	cues, err := v.Box.Lookup.CuesIn(v.Policy.TenantOfCaller(v.Caller), said.String())
 	if err != nil {
 		return nil, err
 	}

@@ -23,7 +23,7 @@ func (v *Viewer) actions(def *domain.Definition, r *domain.Record) ([]api.Action
 		return out, nil
 	}
 	var failed error
-	objects := v.Box.Objections(v.Policy, v.Caller, r)
+	objects := v.Box.Matters.Objections(v.Policy, v.Caller, r)
 	offer := func(def *domain.Definition, step *domain.Step) {
 		a, err := v.action(def, step, r, objects)
 		out, failed = append(out, a), errors.Join(failed, err)
@@ -43,7 +43,7 @@ func (v *Viewer) actions(def *domain.Definition, r *domain.Record) ([]api.Action
 			offer(now, step)
 		}
 	}
-	if amend := v.Box.Correction(v.Policy, v.Caller, def, r); amend != nil {
+	if amend := v.Box.Matters.Correction(v.Policy, v.Caller, def, r); amend != nil {
 		a := api.Action{
 			Step:     matter.StepCorrect,
 			Title:    v.Say("更正", "Correct"),
@@ -125,7 +125,7 @@ func (v *Viewer) Offers(def *domain.Definition, step *domain.Step, r *domain.Rec
 func (v *Viewer) writes(def *domain.Definition, step *domain.Step, r *domain.Record) bool {
 	class, _ := domain.ClassOf(step.Effect)
 	takes := step.Effect == domain.TakeOver || step.Effect == domain.ReturnOffer
-	return class != envelope.ClassA || takes || v.Box.Sits(r.Custodian) ||
+	return class != envelope.ClassA || takes || v.Box.Ledger.HoldsSeat(r.Custodian) ||
 		v.Policy.Members != nil && domain.HoldsForCounty(def, step, v.Policy.Members.County, r, nil)
 }
 
@@ -180,13 +180,13 @@ func excludedByOffer(def *domain.Definition, step *domain.Step) bool {
 
 // keepsMerged says why a merge cannot be undone, or returns "". Undoing it also takes a step on the other matter.
 func (v *Viewer) keepsMerged(r *domain.Record) string {
-	if parent, err := v.Box.Record(r.Parent); err == nil && parent.Erased {
-		if v.Box.MayReleaseDuplicates() != nil {
+	if parent, err := v.Box.Ledger.Record(r.Parent); err == nil && parent.Erased {
+		if v.Box.Ledger.MayReleaseDuplicates() != nil {
 			return policy.NewerRules.In(v.Lang)
 		}
 		return "" // An erased matter releases its duplicates without a step.
 	}
-	parent, def, err := v.Box.Visible(v.Policy, v.Caller.Subject, r.Parent)
+	parent, def, err := v.Box.Lookup.Visible(v.Policy, v.Caller.Subject, r.Parent)
 	if err != nil {
 		return v.Say("打不开它并入的那一件，不能取消归并", "The matter that it was merged into cannot be opened.")
 	}

@@ -60,7 +60,7 @@ func (v *Viewer) AlarmTitle(ring *domain.Record) (string, error) {
 	if err != nil || reason != reasonInstructed {
 		return title, nil // about no matter, or said by its code
 	}
-	r, err := v.Box.Record(source)
+	r, err := v.Box.Ledger.Record(source)
 	if errors.Is(err, errs.ErrNotFound) {
 		return title, nil
 	}
@@ -121,7 +121,7 @@ func (v *Viewer) nameMatter(a *api.Alarm, source, unit string) error {
 
 // nameReaders gives the number of a confidential matter that the viewer may not open, and whom to tell.
 func (v *Viewer) nameReaders(a *api.Alarm, id envelope.RecordID) error {
-	r, err := v.Box.Record(id)
+	r, err := v.Box.Ledger.Record(id)
 	if errors.Is(err, errs.ErrNotFound) || v.Caller.Away {
 		return nil
 	}
@@ -190,9 +190,9 @@ func rangAt(alarm *domain.Record, second *api.User, since int64) int64 {
 // Alarms lists what stands: for the desk everything, for administrators
 // what concerns the box.
 func (b *Views) Alarms(c policy.Caller) (api.AlarmList, error) {
-	v := b.Viewer(c)
+	v := b.For(c)
 	out := api.AlarmList{Items: []api.Alarm{}, AsOf: v.Now}
-	if err := b.Listed(); err != nil {
+	if err := b.Ledger.Refresh(); err != nil {
 		return out, err
 	}
 	hits, err := b.standing(v.Policy)
@@ -204,7 +204,7 @@ func (b *Views) Alarms(c policy.Caller) (api.AlarmList, error) {
 		return out, err
 	}
 	for _, h := range hits {
-		r, err := b.Record(h.ID)
+		r, err := b.Ledger.Record(h.ID)
 		if err != nil {
 			return out, err
 		}
@@ -249,8 +249,8 @@ func (b *Views) raised(v *Viewer, listed []api.Alarm) (sum int64, err error) {
 		}
 		return sum, nil
 	}
-	for _, custodian := range v.Policy.SeatsOf(b.ID.Origin(), b.Organisation()) {
-		n, err := b.Count("s", custodian, records.KindAlarm, "raised")
+	for _, custodian := range v.Policy.SeatsOf(b.Ledger.ID.Origin(), b.Ledger.Organisation()) {
+		n, err := b.Lookup.Count("s", custodian, records.KindAlarm, "raised")
 		if err != nil {
 			return 0, err
 		}
@@ -266,12 +266,12 @@ func (b *Views) standing(p *policy.Policy) (hits []store.Hit, err error) {
 	if !ok {
 		return nil, nil
 	}
-	for _, custodian := range p.SeatsOf(b.ID.Origin(), b.Organisation()) {
+	for _, custodian := range p.SeatsOf(b.Ledger.ID.Origin(), b.Ledger.Organisation()) {
 		for _, state := range def.States {
 			if state.Closed {
 				continue
 			}
-			more, err := b.Store.Scan(records.KeyOf("al", custodian, state.ID), nil, false, 100)
+			more, err := b.Ledger.Store.Scan(records.KeyOf("al", custodian, state.ID), nil, false, 100)
 			if err != nil {
 				return nil, err
 			}

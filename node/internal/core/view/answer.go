@@ -81,13 +81,13 @@ func (v *Viewer) Pressing(f lookup.Found, e domain.Entry) (api.Pressed, error) {
 
 // ringPressed raises an alarm for what the county asks of this tenant.
 func (b *Views) ringPressed(ctx context.Context) error {
-	if !b.StraysRest() {
+	if !b.Ledger.StraysRest() {
 		return nil // it comes again in seconds
 	}
-	p, own := b.Policy.Load(), b.Organisation()
-	ids, err := b.Viewer(b.BoxCaller()).markedOf(own, func(m ledger.Mark) bool { return m.Urged || m.Card != "" })
+	p, own := b.Ledger.Policy.Load(), b.Ledger.Organisation()
+	ids, err := b.For(b.Ledger.OwnCaller()).markedOf(own, func(m ledger.Mark) bool { return m.Urged || m.Card != "" })
 	for _, id := range ids {
-		r, rerr := b.Record(id)
+		r, rerr := b.Ledger.Record(id)
 		if err = errors.Join(err, rerr); rerr != nil {
 			continue
 		}
@@ -97,7 +97,7 @@ func (b *Views) ringPressed(ctx context.Context) error {
 			}
 			err = errors.Join(
 				err,
-				b.Raise(ctx, matter.Alarm{Reason: reasonInstructed, Level: 2, Record: id, Round: ledger.OpRound(e.Op), Target: own}),
+				b.Matters.RaiseAlarm(ctx, matter.Alarm{Reason: reasonInstructed, Level: 2, Record: id, Round: ledger.OpRound(e.Op), Target: own}),
 			)
 		}
 	}
@@ -113,7 +113,7 @@ func (v *Viewer) Supervised(tenant string) ([]envelope.RecordID, error) {
 
 // markedOf returns the open matters of a tenant whose mark passes a test.
 func (v *Viewer) markedOf(tenant string, passes func(ledger.Mark) bool) (ids []envelope.RecordID, err error) {
-	s := &v.Box.Flow.Strays
+	s := &v.Box.Ledger.Flow.Strays
 	s.Mu.Lock()
 	defer s.Mu.Unlock()
 	if err := v.knowStrays(); err != nil {

@@ -146,7 +146,7 @@ func cutTo(text string, most int) string {
 // readable returns a function that decrypts a field of a record, and gives "" for one whose key this box lacks.
 func (v *Viewer) readable(r *domain.Record) func(envelope.SealedField) (string, error) {
 	return func(f envelope.SealedField) (string, error) {
-		text, err := v.Box.Open(r, f)
+		text, err := v.Box.Ledger.Open(r, f)
 		if ledger.Unreadable(err) {
 			return "", nil
 		}
@@ -176,10 +176,10 @@ func (v *Viewer) placesAndStaffIn(text string) (found []deidentify.Secret) {
 		found = append(found, deidentify.OfPlace(o.Level, o.Name)...)
 	}
 	for id, account := range v.Policy.Accounts {
-		if account.Tenant != v.Box.Organisation() {
+		if account.Tenant != v.Box.Ledger.Organisation() {
 			continue // Their names are sealed for their own box.
 		}
-		if name, ok := v.Box.PersonalName(id); ok {
+		if name, ok := v.Box.Lookup.PersonalName(id); ok {
 			found = append(found, deidentify.Secret{Word: name, Instead: deidentify.Staff})
 		}
 	}

@@ -46,7 +46,7 @@ func (v *Viewer) Narrow(def *domain.Definition, a *api.Action, key string, passe
 		return
 	}
 	field := records.InputField(step, key)
-	table, known := v.Box.Kinds.Embedded.TableOf(def, field.Table)
+	table, known := v.Box.Ledger.Kinds.Embedded.TableOf(def, field.Table)
 	if !known {
 		return
 	}
@@ -188,7 +188,7 @@ func (v *Viewer) lateSteps(def *domain.Definition, r *domain.Record) (choices []
 			title := verb + v.StepTitle(def, late.Step) + " " + records.ClockTime(late.At)
 			choices = append(choices, api.AskChoice{Value: domain.OpText(late.Op), Title: title, With: map[string]any{"step": step}})
 		}
-		if v.Box.CanAdopt(v.Policy, v.Caller, def, r, late) {
+		if v.Box.Matters.CanAdopt(v.Policy, v.Caller, def, r, late) {
 			offer(v.Say("采纳：", "Adopt: "), late.Step)
 		}
 		offer(v.Say("不采纳：", "Do not adopt: "), "")

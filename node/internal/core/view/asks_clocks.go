@@ -27,7 +27,7 @@ func (v *Viewer) clockChoice(c *domain.Clock, d policy.Deadline) api.AskChoice {
 
 // askExtension declares the clock and the limit of a request for more time, or of its approval.
 func (v *Viewer) askExtension(def *domain.Definition, step *domain.Step, r *domain.Record, a *api.Action) error {
-	deadlines, err := v.Box.Deadlines(v.Policy, def, r)
+	deadlines, err := v.Box.Ledger.Deadlines(v.Policy, def, r)
 	if err != nil {
 		return err
 	}
@@ -77,7 +77,7 @@ func (v *Viewer) askLimit(clocks []*domain.Clock, proposed string) api.Ask {
 // askCard declares the clock and the colour of a new card, and the time for its answer.
 // Where no clock runs, the card is for the matter as a whole.
 func (v *Viewer) askCard(def *domain.Definition, r *domain.Record, a *api.Action) error {
-	deadlines, err := v.Box.Deadlines(v.Policy, def, r)
+	deadlines, err := v.Box.Ledger.Deadlines(v.Policy, def, r)
 	if err != nil {
 		return err
 	}

@@ -42,7 +42,7 @@ func takeAsProposed(b *apptest.Box, who string, r *domain.Record, step string) {
 
 func choicesOf(b *apptest.Box, who string, r *domain.Record, step, key string) (values []string) {
 	b.T.Helper()
-	list, err := b.Box.Viewer(b.People[who]).Choices(b.T.Context(), r.ID, step, key)
+	list, err := b.Box.Views.For(b.People[who]).Choices(b.T.Context(), r.ID, step, key)
 	if err != nil || len(list.Choices) == 0 {
 		b.T.Fatalf("%s has no choices for %s: %v", step, key, err)
 	}

@@ -23,7 +23,7 @@ func (v *Viewer) formerName(account string) (string, bool) {
 	if err != nil {
 		return "", false
 	}
-	r, err := v.Box.Record(id)
+	r, err := v.Box.Ledger.Record(id)
 	if err != nil {
 		return "", false
 	}
@@ -32,6 +32,6 @@ func (v *Viewer) formerName(account string) (string, bool) {
 	if sealed == nil {
 		return "", false
 	}
-	name, err := v.Box.Open(r, *sealed)
+	name, err := v.Box.Ledger.Open(r, *sealed)
 	return name, err == nil
 }

@@ -28,7 +28,7 @@ func (v *Viewer) AfterDisabling() ([]api.AuditEntry, error) {
 	since := map[envelope.Hash]uint64{} // by box, the first place of a disabling that it could not know
 	for _, d := range v.Policy.Members.Disabled {
 		acc := v.Policy.Accounts[d.Account]
-		if acc == nil || d.Index == 0 || acc.Tenant != v.Box.Organisation() && !v.Box.Sits(acc.Tenant) {
+		if acc == nil || d.Index == 0 || acc.Tenant != v.Box.Ledger.Organisation() && !v.Box.Ledger.HoldsSeat(acc.Tenant) {
 			continue
 		}
 		for _, box := range v.Policy.Members.Boxes {
@@ -51,7 +51,7 @@ func (v *Viewer) AfterDisabling() ([]api.AuditEntry, error) {
 func (v *Viewer) afterOf(origin envelope.Hash, from uint64) (out []api.AuditEntry, err error) {
 	next := envelope.OpID{Origin: origin, Incarnation: math.MaxUint32, Seq: math.MaxUint64}
 	for read := 0; read < maxAfter; read += WritesPage {
-		rows, err := v.Box.Store.VerdictsBefore(next, WritesPage)
+		rows, err := v.Box.Ledger.Store.VerdictsBefore(next, WritesPage)
 		if err != nil {
 			return out, err
 		}
@@ -84,12 +84,12 @@ func (v *Viewer) Write(id envelope.OpID, record envelope.RecordID, verdict envel
 		Result:      verdict.Code.String(),
 		ResultTitle: v.Label("audit_result", verdict.Code.String()),
 	}
-	if id.Incarnation != v.Box.ID.Incarnation() {
+	if id.Incarnation != v.Box.Ledger.ID.Incarnation() {
 		item.Details = map[string]string{
 			"incarnation": v.Say(fmt.Sprintf("恢复前（第 %d 代）", id.Incarnation), fmt.Sprintf("before a restore (life %d)", id.Incarnation)),
 		}
 	}
-	r, err := v.Box.Record(record)
+	r, err := v.Box.Ledger.Record(record)
 	if err != nil {
 		return item, err
 	}

@@ -116,17 +116,17 @@ func BenchmarkAuditCost(b *testing.B) {
 	} {
 		b.Run(page.name, func(b *testing.B) {
 			d.B = b
-			took, before := map[bool][]float64{}, d.box.Storage.Audit.Head().Seq
+			took, before := map[bool][]float64{}, d.box.Ledger.Storage.Audit.Head().Seq
 			for i := range rounds {
 				for _, traced := range []bool{i%2 == 0, i%2 != 0} {
-					trace(d.box.Viewer(service.Caller{}).Box, traced)
+					trace(d.box.Views.For(service.Caller{}).Box, traced)
 					began := time.Now()
 					page.load(i)
 					took[traced] = append(took[traced], time.Since(began).Seconds()*1000)
-					d.box.Storage.Audit.Head() // This waits for the entry's sync, which must not slow the other variant.
+					d.box.Ledger.Storage.Audit.Head() // This waits for the entry's sync, which must not slow the other variant.
 				}
 			}
-			if written := d.box.Storage.Audit.Head().Seq - before; written < page.entries {
+			if written := d.box.Ledger.Storage.Audit.Head().Seq - before; written < page.entries {
 				b.Fatalf("%d entries were written, want %d", written, page.entries)
 			}
 			with, without := slices.Sorted(slices.Values(took[true]))[rounds/2], slices.Sorted(slices.Values(took[false]))[rounds/2]

@@ -47,7 +47,7 @@ func (v *Viewer) Badge(r *domain.Record) (api.Badge, error) {
 	if err != nil {
 		return api.Badge{}, err
 	}
-	reach := v.Box.CountyReach()
+	reach := v.Box.Ledger.CountyReach()
 	badge := w.badge(reach)
 	shown := shownBadge{kind: r.Definition.ID, way: w, badge: badge, ask: time.Now().Add(askFirst), pause: askFirst}
 	if shown.awaited() {
@@ -65,15 +65,15 @@ func returned(r *domain.Record) bool {
 }
 
 func (v *Viewer) way(r *domain.Record) (w way, err error) {
-	w.Delivery = domain.Delivery{Alone: !v.Box.InCounty(), Offered: r.Offer != nil, Returned: returned(r)}
+	w.Delivery = domain.Delivery{Alone: !v.Box.Ledger.InCounty(), Offered: r.Offer != nil, Returned: returned(r)}
 	if w.Alone {
 		return w, nil
 	}
-	w.lone = &v.Box.Lone
+	w.lone = &v.Box.Files.Lone
 	for _, f := range r.Files {
 		w.files = append(w.files, f.Hash)
 	}
-	s, err := v.Box.Shadow(r.ID)
+	s, err := v.Box.Ledger.Shadow(r.ID)
 	if err != nil {
 		return w, err
 	}
@@ -84,12 +84,12 @@ func (v *Viewer) way(r *domain.Record) (w way, err error) {
 	if s != nil && len(s.Foreign) > 0 {
 		w.Relayed, w.Boxes = true, 2 // whoever said it has it too
 	}
-	last, err := v.Box.NewestWord(r, s)
+	last, err := v.Box.Ledger.NewestWord(r, s)
 	if err != nil || last.IsZero() {
 		w.Ordered = true // others said it, and the order brought it here
 		return w, err
 	}
-	row, _, err := v.Box.Store.Verdict(last)
+	row, _, err := v.Box.Ledger.Store.Verdict(last)
 	if placed := !row.Hash.IsZero(); placed {
 		w.Ordered, w.index, w.boxes = true, row.Index.N, v.addressees(r)
 	} else {
@@ -116,7 +116,7 @@ func (v *Viewer) addressees(r *domain.Record) (boxes []envelope.Hash) {
 	}
 	for _, tenant := range tenants {
 		seat := v.Policy.Seat(tenant).Origin
-		if !seat.IsZero() && seat != v.Box.ID.Origin() && !slices.Contains(boxes, seat) {
+		if !seat.IsZero() && seat != v.Box.Ledger.ID.Origin() && !slices.Contains(boxes, seat) {
 			boxes = append(boxes, seat)
 		}
 	}

@@ -34,17 +34,17 @@ type Pulse struct {
 
 // beat tells what is otherwise now.
 func (b *Views) beat(context.Context) error {
-	if !b.Flow.Hub.Heard() {
+	if !b.Ledger.Flow.Hub.Heard() {
 		b.pulse = Pulse{} // whoever comes is told
 		return nil
 	}
-	head, err := b.Store.Head()
+	head, err := b.Ledger.Store.Head()
 	if err != nil {
 		return err
 	}
-	l, joined := b.AskCounty()
-	now := Pulse{line: [2]domain.Text{b.Line(), b.noticeOf(l, joined)}, boxes: l.Boxes, rules: b.Policy.Load().Version}
-	news, ask := b.shown.otherwise(b.CountyReach(), time.Now())
+	l, joined := b.Ledger.LinkStatus()
+	now := Pulse{line: [2]domain.Text{b.Line(), b.noticeOf(l, joined)}, boxes: l.Boxes, rules: b.Ledger.Policy.Load().Version}
+	news, ask := b.shown.otherwise(b.Ledger.CountyReach(), time.Now())
 	if now.line != b.pulse.line || now.rules != b.pulse.rules {
 		news = append(news, ledger.Event{Kind: records.KindLine})
 	}
@@ -52,12 +52,12 @@ func (b *Views) beat(context.Context) error {
 		news = append(news, ledger.Event{Kind: records.KindCounty})
 	}
 	if b.pulse = now; ask {
-		b.CountyReach().Ask()
+		b.Ledger.CountyReach().Ask()
 	}
 	for i := range news {
 		news[i].N = head
 	}
-	b.Flow.Hub.Publish(news)
+	b.Ledger.Flow.Hub.Publish(news)
 	return nil
 }
 

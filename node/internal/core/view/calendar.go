@@ -7,11 +7,11 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/core/policy"
 )
 
-// CalendarCheck says in the box's state what is missing, and what it means.
-func (b *Views) CalendarCheck() []health.Check {
-	now, _ := b.Clock.Now()
-	missing := b.Policy.Load().MissingYears(now)
-	if b.Organisation() == "" || len(missing) == 0 {
+// calendarCheck says in the box's state what is missing, and what it means.
+func (b *Views) calendarCheck() []health.Check {
+	now, _ := b.Ledger.Clock.Now()
+	missing := b.Ledger.Policy.Load().MissingYears(now)
+	if b.Ledger.Organisation() == "" || len(missing) == 0 {
 		return nil
 	}
 	return []health.Check{{Name: policy.ReasonCalendar, OK: false, Text: health.Say(

@@ -34,7 +34,7 @@ func (v *Viewer) Addable(s api.Similar) (ids []string, err error) {
 		if err != nil {
 			return nil, err
 		}
-		r, def, err := v.Box.Visible(v.Policy, v.Caller.Subject, id)
+		r, def, err := v.Box.Lookup.Visible(v.Policy, v.Caller.Subject, id)
 		if err != nil {
 			return nil, err
 		}

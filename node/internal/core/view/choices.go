@@ -17,7 +17,7 @@ import (
 // Choices returns the valid values of an input that is declared with api.Ask.Lookup.
 func (v *Viewer) Choices(ctx context.Context, id envelope.RecordID, stepID, key string) (api.AskChoices, error) {
 	out := api.AskChoices{Choices: []api.AskChoice{}}
-	r, def, err := v.Box.Visible(v.Policy, v.Caller.Subject, id)
+	r, def, err := v.Box.Lookup.Visible(v.Policy, v.Caller.Subject, id)
 	if err != nil {
 		return out, err
 	}
@@ -37,7 +37,7 @@ func (v *Viewer) Choices(ctx context.Context, id envelope.RecordID, stepID, key 
 	case key == "record":
 		return v.otherRecords(ctx, def, step, r)
 	}
-	targets, err := v.Box.Destinations(v.Policy, v.Caller, def, step, r)
+	targets, err := v.Box.Matters.Destinations(v.Policy, v.Caller, def, step, r)
 	for _, target := range targets {
 		out.Choices = append(out.Choices, api.AskChoice{Value: target, Title: v.TargetName(target)})
 	}
@@ -50,7 +50,7 @@ func (v *Viewer) otherRecords(ctx context.Context, def *domain.Definition, step 
 	if step.Effect == domain.MergeInto {
 		q.Kinds = []string{def.ID}
 	}
-	page, err := v.Box.Records(ctx, v.Caller, q)
+	page, err := v.Box.Query(ctx, v.Caller, q)
 	out := api.AskChoices{Choices: []api.AskChoice{}, More: page.Next != ""}
 	if err != nil {
 		return out, err
@@ -58,7 +58,7 @@ func (v *Viewer) otherRecords(ctx context.Context, def *domain.Definition, step 
 	for _, f := range page.Items {
 		fits := f.Record.ID != r.ID
 		if fits && step.Effect == domain.MergeInto {
-			if fits, err = v.Box.CanMerge(v.Policy, v.Caller, r, f); err != nil {
+			if fits, err = v.Box.Matters.CanMerge(v.Policy, v.Caller, r, f); err != nil {
 				return out, err
 			}
 		}

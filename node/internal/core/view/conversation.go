@@ -11,7 +11,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/lib/seal"
 )
 
-// Conversation opens a matter for its page. Beyond Views.View, the history has the values that each step set,
+// Conversation opens a matter for its page. Beyond Views.Page, the history has the values that each step set,
 // and whoever holds the matter gets the full value beside each masked one.
 func (v Viewer) Conversation(id envelope.RecordID) (lookup.Found, api.Record, error) {
 	v.conversation = true

@@ -16,7 +16,7 @@ func (v *Viewer) Clocks(def *domain.Definition, r *domain.Record) ([]api.Clock, 
 	if r.Erased {
 		return []api.Clock{}, nil
 	}
-	deadlines, err := v.Box.Deadlines(v.Policy, def, r)
+	deadlines, err := v.Box.Ledger.Deadlines(v.Policy, def, r)
 	if err != nil {
 		return nil, err
 	}
@@ -48,7 +48,7 @@ func (v *Viewer) Clocks(def *domain.Definition, r *domain.Record) ([]api.Clock, 
 }
 
 func (v *Viewer) rule(def *domain.Definition, d policy.Deadline) string {
-	profiles, err := v.Box.ProfilesOf(def)
+	profiles, err := v.Box.Ledger.ProfilesOf(def)
 	if err != nil {
 		return v.limitText(d.Limit) // the title alone is missing
 	}

@@ -13,13 +13,13 @@ import (
 func (b *Views) Each(
 	ctx context.Context, c policy.Caller, q Query, mostRead int, visit func(lookup.Found) (bool, error),
 ) (complete bool, err error) {
-	if err := b.Listed(); err != nil {
+	if err := b.Ledger.Refresh(); err != nil {
 		return false, err
 	}
-	p := b.Policy.Load()
+	p := b.Ledger.Policy.Load()
 	q = q.filled(p)
 	// A county reaches a township's matters by naming the township or one of its villages, not by adding a date.
-	tenant := p.HomeOf(c, b.Organisation())
+	tenant := p.HomeOf(c, b.Ledger.Organisation())
 	if q.Village != "" {
 		tenant = p.TenantOf(q.Village)
 	}
@@ -67,5 +67,5 @@ func (q Query) filled(p *policy.Policy) Query {
 
 // Matches reports whether a record that was found in another way meets a query's conditions, apart from its queue and Due.
 func (b *Views) Matches(q Query, f lookup.Found) bool {
-	return matches(q, b.asked(b.Policy.Load(), q), f.Def, f.Record)
+	return matches(q, b.asked(b.Ledger.Policy.Load(), q), f.Def, f.Record)
 }

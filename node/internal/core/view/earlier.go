@@ -13,7 +13,7 @@ import (
 // Earlier lists older matters that have the telephone number at a path of this one, the newest first.
 // It connects two matters only for a viewer who may learn the number on both.
 func (v *Viewer) Earlier(f lookup.Found, path string, most int) (out []api.EarlierMatter, err error) {
-	keys, known := v.Box.ID.Keys(v.Box.ID.Organisation())
+	keys, known := v.Box.Ledger.ID.Keys(v.Box.Ledger.ID.Organisation())
 	if !known || f.Sight < domain.SightTeam || f.Record.Erased || v.withholds(f.Def, f.Record, path) {
 		return nil, nil
 	}
@@ -21,10 +21,10 @@ func (v *Viewer) Earlier(f lookup.Found, path string, most int) (out []api.Earli
 	if err != nil || domain.NormalNumber(number) == "" {
 		return nil, err
 	}
-	if err := v.Box.Listed(); err != nil {
+	if err := v.Box.Ledger.Refresh(); err != nil {
 		return nil, err
 	}
-	hits, err := v.Box.Store.Scan(records.KeyOf("p", ledger.MatchOf(keys.Match, number)), nil, true, ledger.MaxPage)
+	hits, err := v.Box.Ledger.Store.Scan(records.KeyOf("p", ledger.MatchOf(keys.Match, number)), nil, true, ledger.MaxPage)
 	if err != nil {
 		return nil, err
 	}

@@ -34,7 +34,7 @@ func (v *Viewer) erasingTitle(what string) string {
 
 // annotateLostErasure explains why a matter that is not erased may lack its text.
 func annotateLostErasure(v *Viewer, f lookup.Found, out *api.Record) error {
-	step, found, err := v.Box.LostErasure(f.Record)
+	step, found, err := v.Box.Ledger.LostErasure(f.Record)
 	if found {
 		by := v.Policy.Name(v.Policy.TenantOf(step.Actor.Organisation))
 		out.Notes = append(out.Notes, api.RecordNote{ID: "erasure_lost", Text: v.Say(
@@ -69,20 +69,20 @@ func (v *Viewer) erasing(f lookup.Found, c records.Consent) (*api.Erasing, error
 	}
 	out.Expired = expired(f.Def, c)
 	if c.Agreed != nil {
-		out.AgreedBy, out.AgreedAt, out.Until = v.ActorName(c.Agreed.Actor), c.Agreed.At, v.Box.ErasingUntil(c)
+		out.AgreedBy, out.AgreedAt, out.Until = v.ActorName(c.Agreed.Actor), c.Agreed.At, v.Box.Matters.ErasingUntil(c)
 	}
 	takes := v.Policy.Erases(v.Caller, f.Def, f.Record)
 	out.MayStop = takes || policy.Knows(f.Def, f.Record, v.Caller.User)
 	switch {
 	case c.Agreed != nil:
-		held, err := v.Box.ErasingHeld(f.Record, c)
+		held, err := v.Box.Matters.ErasingHeld(f.Record, c)
 		out.Why = held.In(v.Lang)
 		return out, err
 	case takes:
 		out.Why = v.keepsFromErasing(f.Def, f.Record)
 		out.MayAgree = out.Why == ""
 	default:
-		may, err := v.Box.Witnesses(v.Policy, v.Caller.User, f.Def, f.Record, c.Asked.Actor.User)
+		may, err := v.Box.Matters.Witnesses(v.Policy, v.Caller.User, f.Def, f.Record, c.Asked.Actor.User)
 		out.MayAgree = may
 		return out, err
 	}
@@ -105,7 +105,7 @@ func KeepsFromErasing(v *Viewer, f lookup.Found) string { return v.keepsFromEras
 // keepsFromErasing says why the viewer may not ask for a record to be erased,
 // or agree to it, "" when they may.
 func (v *Viewer) keepsFromErasing(def *domain.Definition, r *domain.Record) string {
-	err := v.Box.GuardConsent(v.Caller, def, r, "")
+	err := v.Box.Matters.GuardConsent(v.Caller, def, r, "")
 	var wrong *errs.InputError
 	switch {
 	case errors.As(err, &wrong):
@@ -116,12 +116,12 @@ func (v *Viewer) keepsFromErasing(def *domain.Definition, r *domain.Record) stri
 	return ""
 }
 
-// Erasings lists what somebody wants erased, to who may agree to it or stop
+// Erasures lists what somebody wants erased, to who may agree to it or stop
 // it, who registered it, and the audit administrator.
-func (b *Views) Erasings(c policy.Caller) (api.ErasingList, error) {
-	v := b.Viewer(c)
+func (b *Views) Erasures(c policy.Caller) (api.ErasingList, error) {
+	v := b.For(c)
 	out := api.ErasingList{Items: []api.ErasingRow{}, AsOf: v.Now}
-	if err := b.Listed(); err != nil {
+	if err := b.Ledger.Refresh(); err != nil {
 		return out, err
 	}
 	listed := map[bool]int{}
@@ -167,7 +167,7 @@ func (v *Viewer) hearsOfErasing(def *domain.Definition, r *domain.Record, said r
 	if auditor || r.CreatedBy == v.Caller.User || v.Policy.Erases(v.Caller, def, r) {
 		return true, nil
 	}
-	return v.Box.Witnesses(v.Policy, v.Caller.User, def, r, said.Asked.Actor.User)
+	return v.Box.Matters.Witnesses(v.Policy, v.Caller.User, def, r, said.Asked.Actor.User)
 }
 
 // Erasure says how far the destruction of an erased record has got and
@@ -176,7 +176,7 @@ func (b *Views) Erasure(r *domain.Record, lang string) (*api.Erasure, error) {
 	if !r.Erased {
 		return nil, nil
 	}
-	at, done, err := b.Store.Erased(r.ID)
+	at, done, err := b.Ledger.Store.Erased(r.ID)
 	if err != nil {
 		return nil, err
 	}
@@ -190,7 +190,7 @@ func (b *Views) Erasure(r *domain.Record, lang string) (*api.Erasure, error) {
 			}}}, nil
 	}
 	out := &api.Erasure{State: "done", At: at, Until: at + custody.ArchiveLife.Milliseconds(), Confirm: []api.Unconfirmed{}}
-	archives, err := b.Archives()
+	archives, err := b.Custody.Archives()
 	if err != nil {
 		return nil, err
 	}
@@ -200,7 +200,7 @@ func (b *Views) Erasure(r *domain.Record, lang string) (*api.Erasure, error) {
 			held++
 		}
 	}
-	now, _ := b.Clock.Now()
+	now, _ := b.Ledger.Clock.Now()
 	until := time.UnixMilli(out.Until).In(records.Local).Format(time.DateOnly)
 	switch {
 	case held > 0:
@@ -216,7 +216,7 @@ func (b *Views) Erasure(r *domain.Record, lang string) (*api.Erasure, error) {
 				In(lang),
 		})
 	}
-	outside, err := b.CopiesOutside(r)
+	outside, err := b.Matters.CopiesOutside(r)
 	for _, text := range outside {
 		out.Confirm = append(out.Confirm, api.Unconfirmed{What: "copies", Text: text.In(lang)})
 	}

@@ -17,13 +17,13 @@ func annotateExposure(v *Viewer, f lookup.Found, out *api.Record) error {
 	if f.Sight < domain.SightTeam || !domain.Accuses(f.Def, r.Bare()) || !records.IsOpen(f.Def, r) {
 		return nil
 	}
-	accused, err := v.Box.AccusedOf(r)
+	accused, err := v.Box.Lookup.AccusedOf(r)
 	if err != nil || !accused.Somebody() {
 		return err
 	}
 	openers, err := v.Box.openersOf(r)
 	if err != nil { // A damaged audit log must not close the matter.
-		v.Box.Log.Warn("reading who opened a complaint", "err", err)
+		v.Box.Ledger.Log.Warn("reading who opened a complaint", "err", err)
 		out.Notes = append(out.Notes, api.RecordNote{ID: "exposed", Text: v.Say("查不出被检举控告的人此前是否看过这件事，请问审计管理员。",
 			"The box cannot tell whether the accused have opened this complaint. Ask the audit administrator.")})
 	}
@@ -49,12 +49,12 @@ func (b *Views) openersOf(r *domain.Record) (accounts []string, err error) {
 		accounts, _ = known.([]string)
 		return accounts, nil
 	}
-	relatives, err := b.Relatives(r)
+	relatives, err := b.Ledger.Relatives(r)
 	if err != nil {
 		return nil, err
 	}
 	for _, one := range append(relatives, r) {
-		log, err := b.Storage.Audit.Read(audit.Filter{Action: actionOpened, Object: one.ID.String(), From: one.CreatedAt, Soon: true})
+		log, err := b.Ledger.Storage.Audit.Read(audit.Filter{Action: actionOpened, Object: one.ID.String(), From: one.CreatedAt, Soon: true})
 		if err != nil {
 			return nil, err
 		}

@@ -29,7 +29,7 @@ func (v *Viewer) ReadFigures(ctx context.Context, of string, read func(*tally.Re
 // Behind is the row of a matter that a figure counts; nil where the viewer may know
 // nothing of it.
 func (v *Viewer) Behind(id envelope.RecordID) (*api.RecordRow, error) {
-	r, err := v.Box.Record(id)
+	r, err := v.Box.Ledger.Record(id)
 	if err != nil {
 		return nil, err
 	}

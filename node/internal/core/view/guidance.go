@@ -23,14 +23,14 @@ const (
 // unreadLists returns the records that may wait for a person to read them. The index of unread copies drops a
 // record at its first reader. Recent notices therefore come from the index of all copies.
 func (b *Views) unreadLists(c policy.Caller) *lookup.Sweep {
-	p := b.Policy.Load()
+	p := b.Ledger.Policy.Load()
 	issued := sync.OnceValues(func() (map[envelope.RecordID]bool, error) { return b.issuedNotices(p) })
 	isNotice := func(hit store.Hit) (bool, error) {
 		notices, err := issued()
 		return notices[hit.ID], err
 	}
-	now, _ := b.Clock.Now()
-	lists := b.Sweep(true, targetLists(p, c, "tu")...)
+	now, _ := b.Ledger.Clock.Now()
+	lists := b.Lookup.MergeIndexes(true, targetLists(p, c, "tu")...)
 	lists.AddRecent(now-noticeWaits.Milliseconds(), isNotice, targetLists(p, c, "t")...)
 	return lists
 }
@@ -38,8 +38,8 @@ func (b *Views) unreadLists(c policy.Caller) *lookup.Sweep {
 // issuedNotices reads the IDs of the notices in force from the index, without loading a record.
 func (b *Views) issuedNotices(p *policy.Policy) (map[envelope.RecordID]bool, error) {
 	ids := map[envelope.RecordID]bool{}
-	for _, tenant := range append(p.MemberTenants(), b.Organisation()) {
-		for rows := b.Sweep(false, records.KeyOf("s", tenant, kindNotice, stateIssued)); ; {
+	for _, tenant := range append(p.MemberTenants(), b.Ledger.Organisation()) {
+		for rows := b.Lookup.MergeIndexes(false, records.KeyOf("s", tenant, kindNotice, stateIssued)); ; {
 			hit, more, err := rows.Next()
 			if err != nil {
 				return nil, err

@@ -24,7 +24,7 @@ func annotateProtection(v *Viewer, f lookup.Found, out *api.Record) error {
 		}
 		return nil
 	}
-	relatives, err := v.Box.Relatives(f.Record)
+	relatives, err := v.Box.Ledger.Relatives(f.Record)
 	var closed []string
 	for _, r := range relatives {
 		def, known := v.Policy.Definition(r.Definition)
@@ -117,7 +117,7 @@ func (v *Viewer) reachNote(def *domain.Definition, r *domain.Record) api.RecordN
 
 // annotateExcerpts says that text which was taken from a restricted matter is hidden, so that nobody counts on its being read.
 func annotateExcerpts(v *Viewer, f lookup.Found, out *api.Record) error {
-	declared, excerpts, err := v.Box.ExcerptsOf(f.Record)
+	declared, excerpts, err := v.Box.Matters.ExcerptsOf(f.Record)
 	if err != nil || declared.Excerpts == nil {
 		return err
 	}

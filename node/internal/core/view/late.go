@@ -32,7 +32,7 @@ func (b *Views) takeDismissal(_ context.Context, q matter.Request) (plan matter.
 
 // putAside ends the asking about words of one's own, or of one's tenant.
 func (b *Views) putAside(c policy.Caller, id envelope.RecordID, quote string) (*domain.Record, error) {
-	v := b.Viewer(c)
+	v := b.For(c)
 	f, err := v.Found(id)
 	if err != nil {
 		return nil, err
@@ -40,10 +40,10 @@ func (b *Views) putAside(c policy.Caller, id envelope.RecordID, quote string) (*
 	if _, ok := domain.ParseOpText(quote); !ok {
 		return nil, errs.ErrNotFound
 	}
-	if again, err := b.asides.Get(b.Organisation(), quote, nil); err != nil || again {
+	if again, err := b.asides.Get(b.Ledger.Organisation(), quote, nil); err != nil || again {
 		return f.Record, err
 	}
-	s, err := b.Shadow(id)
+	s, err := b.Ledger.Shadow(id)
 	if err != nil {
 		return nil, err
 	}
@@ -58,12 +58,12 @@ func (b *Views) putAside(c policy.Caller, id envelope.RecordID, quote string) (*
 		if domain.OpText(u.Op) != quote || v.Reads(f, u) < domain.SightText || !v.AnswersFor(f, u) {
 			continue
 		}
-		if u.Tenant != b.Organisation() && b.Sits(u.Tenant) { // It stays aside when the seat returns to the tenant's own box.
+		if u.Tenant != b.Ledger.Organisation() && b.Ledger.HoldsSeat(u.Tenant) { // It stays aside when the seat returns to the tenant's own box.
 			if err := b.asides.Put(context.Background(), u.Tenant, quote, true); err != nil {
 				return nil, err
 			}
 		}
-		return f.Record, b.asides.Put(context.Background(), b.Organisation(), quote, true)
+		return f.Record, b.asides.Put(context.Background(), b.Ledger.Organisation(), quote, true)
 	}
 	return nil, errs.ErrNotFound
 }
@@ -71,8 +71,8 @@ func (b *Views) putAside(c policy.Caller, id envelope.RecordID, quote string) (*
 // isAside reports whether a card was put aside at this box, or by a tenant for which it stands in.
 // An author who puts a card aside does not hide it from another tenant that has to decide on it.
 func (b *Views) isAside(u ledger.Unapplied, own bool) (bool, error) {
-	aside, err := b.asides.Get(b.Organisation(), domain.OpText(u.Op), nil)
-	if err != nil || aside || !own || !b.Sits(u.Tenant) {
+	aside, err := b.asides.Get(b.Ledger.Organisation(), domain.OpText(u.Op), nil)
+	if err != nil || aside || !own || !b.Ledger.HoldsSeat(u.Tenant) {
 		return aside, err
 	}
 	return b.asides.Get(u.Tenant, domain.OpText(u.Op), nil)
@@ -87,7 +87,7 @@ func (v *Viewer) Reads(f lookup.Found, u ledger.Unapplied) domain.Sight {
 	if u.Actor.User == v.Caller.User && !v.Caller.User.IsZero() {
 		return domain.SightTeam
 	}
-	if u.Epoch == 0 || u.Tenant != v.Box.Organisation() && !v.Box.Sits(u.Tenant) {
+	if u.Epoch == 0 || u.Tenant != v.Box.Ledger.Organisation() && !v.Box.Ledger.HoldsSeat(u.Tenant) {
 		return f.Sight
 	}
 	return max(f.Sight, domain.SightThen(v.Policy, v.Caller.Subject, f.Def, f.Record, u.Epoch))
@@ -112,7 +112,7 @@ func (b *Views) quoteUnapplied(q *matter.Request) error {
 	if quote == "" || of == "" {
 		return nil
 	}
-	v := b.Viewer(q.Caller)
+	v := b.For(q.Caller)
 	f, err := v.Found(q.Record)
 	if err != nil {
 		return err
@@ -121,7 +121,7 @@ func (b *Views) quoteUnapplied(q *matter.Request) error {
 	if !ok || taken.Effect == domain.Adopt {
 		return nil
 	}
-	s, err := b.Shadow(q.Record)
+	s, err := b.Ledger.Shadow(q.Record)
 	if err != nil {
 		return err
 	}
@@ -164,7 +164,7 @@ func (v *Viewer) author(u ledger.Unapplied) string {
 // masked. What this box cannot open yet is entered later.
 func (v *Viewer) words(f lookup.Found, u ledger.Unapplied) (string, error) {
 	for _, s := range u.Sealed {
-		if _, err := v.Box.Open(f.Record, s); err != nil {
+		if _, err := v.Box.Ledger.Open(f.Record, s); err != nil {
 			return "", err
 		}
 	}
@@ -219,10 +219,10 @@ const MaxDecisions = 100
 // ToDecide lists the records on which something has no effect: first those of
 // this box with late steps, the last changed first.
 func (b *Views) ToDecide() ([]envelope.RecordID, error) {
-	if err := b.Listed(); err != nil {
+	if err := b.Ledger.Refresh(); err != nil {
 		return nil, err
 	}
-	late, err := b.Store.Scan(records.KeyOf("q", ledger.AskedLate), nil, true, MaxDecisions+1)
+	late, err := b.Ledger.Store.Scan(records.KeyOf("q", ledger.AskedLate), nil, true, MaxDecisions+1)
 	if err != nil {
 		return nil, err
 	}
@@ -230,7 +230,7 @@ func (b *Views) ToDecide() ([]envelope.RecordID, error) {
 	for _, h := range late {
 		ids = append(ids, h.ID)
 	}
-	for _, id := range b.County.Undecided.List() {
+	for _, id := range b.Ledger.County.Undecided.List() {
 		if !slices.Contains(ids, id) {
 			ids = append(ids, id)
 		}
@@ -238,25 +238,25 @@ func (b *Views) ToDecide() ([]envelope.RecordID, error) {
 	return ids, nil
 }
 
-// AwaitDecision counts the records on which people of this box must decide.
-func (b *Views) AwaitDecision() (n int64, err error) {
+// CountConflicts counts the records on which people of this box must decide.
+func (b *Views) CountConflicts() (n int64, err error) {
 	ids, err := b.ToDecide()
 	if err != nil {
 		return 0, err
 	}
 	for _, id := range ids[:min(len(ids), MaxDecisions)] {
-		r, err := b.Record(id)
+		r, err := b.Ledger.Record(id)
 		if errors.Is(err, errs.ErrNotFound) || err == nil && r.Definition.ID == records.KindAccount {
 			continue
 		}
 		if err != nil {
 			return 0, err
 		}
-		s, err := b.Shadow(id)
+		s, err := b.Ledger.Shadow(id)
 		if err != nil {
 			return 0, err
 		}
-		decide, _, err := b.asks(b.Policy.Load(), r, s)
+		decide, _, err := b.asks(b.Ledger.Policy.Load(), r, s)
 		if err != nil {
 			return 0, err
 		}
@@ -279,8 +279,8 @@ func (b *Views) asks(p *policy.Policy, r *domain.Record, s *store.Shadow) (decid
 
 // Found gives a record under the viewer's sight, also one that they do not see.
 func (v *Viewer) Found(id envelope.RecordID) (f lookup.Found, err error) {
-	if f.Record, err = v.Box.Record(id); errors.Is(err, errs.ErrNotFound) {
-		f.Record, err = v.Box.NeverBegun(id)
+	if f.Record, err = v.Box.Ledger.Record(id); errors.Is(err, errs.ErrNotFound) {
+		f.Record, err = v.Box.neverBegun(id)
 	}
 	if err != nil {
 		return f, err

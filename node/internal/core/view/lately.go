@@ -16,9 +16,9 @@ const (
 	latelyLooked = 60        // of the tenant's newest changes
 )
 
-// Lately finds what came to the caller in the last hour, beside what is shown.
-func (b *Views) Lately(c policy.Caller, shown []lookup.Found) (out []lookup.Found, err error) {
-	v := b.Viewer(c)
+// Recent finds what came to the caller in the last hour, beside what is shown.
+func (b *Views) Recent(c policy.Caller, shown []lookup.Found) (out []lookup.Found, err error) {
+	v := b.For(c)
 	rows := b.narrowest(c, Query{Closed: v.Now - LatelySince})
 	for range latelyLooked {
 		hit, ok, err := rows.Next()

@@ -27,7 +27,7 @@ func MaskPeople(v *Viewer, matters []*domain.Record, texts ...*string) error {
 		}
 		origin, _ := records.Origin(r)
 		for _, id := range slices.DeleteFunc(append([]envelope.RecordID{origin}, r.Children...), envelope.RecordID.IsZero) {
-			other, err := v.Box.Record(id)
+			other, err := v.Box.Ledger.Record(id)
 			if err == nil {
 				err = v.addPeople(masks, other)
 			}
@@ -62,7 +62,7 @@ func (v *Viewer) addPeople(masks map[string]domain.Mask, r *domain.Record) error
 		if !ok || s.Part != seal.Full || field.Mask == "" || field.Sensitivity == domain.SenseSecret {
 			continue
 		}
-		value, err := v.Box.Open(r, s)
+		value, err := v.Box.Ledger.Open(r, s)
 		if err != nil && !ledger.Unreadable(err) {
 			return err
 		}

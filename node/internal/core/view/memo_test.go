@@ -16,10 +16,10 @@ func TestAMemoHoldsOnlyWhileNothingChanges(t *testing.T) {
 	b := apptest.New(t)
 	r, duty := b.NewEvent("grid", "路灯不亮"), b.People["duty"]
 	var memo view.Memo[int]
-	memo.For(b.Viewer(duty)).Put(r, 7)
+	memo.For(b.Views.For(duty)).Put(r, 7)
 	expect := func(what string, c policy.Caller, r *domain.Record, want int) {
 		t.Helper()
-		if got, found := memo.For(b.Viewer(c)).Get(r); got != want || found != (want != 0) {
+		if got, found := memo.For(b.Views.For(c)).Get(r); got != want || found != (want != 0) {
 			t.Errorf("%s finds %d, want %d", what, got, want)
 		}
 	}

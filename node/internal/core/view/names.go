@@ -54,7 +54,7 @@ func (v *Viewer) ObjectName(object string) (string, error) {
 	if err != nil {
 		return "", nil
 	}
-	r, err := v.Box.Record(id)
+	r, err := v.Box.Ledger.Record(id)
 	if errors.Is(err, errs.ErrNotFound) {
 		return "", nil
 	} else if err != nil {
@@ -88,7 +88,7 @@ func (v *Viewer) unreached(f lookup.Found) (out []api.Unreached) {
 			continue
 		}
 		u := api.Unreached{ID: a.Target, Name: org.Name}
-		if r, err := v.Box.Record(org.Record); err == nil {
+		if r, err := v.Box.Ledger.Record(org.Record); err == nil {
 			u.Phone = r.Text("phone")
 		}
 		u.Text = v.Say(org.Name+"还没有人能在系统里看到，请打电话："+u.Phone, "Nobody at "+org.Name+" can see this here yet. Please call: "+u.Phone)

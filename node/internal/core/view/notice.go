@@ -30,18 +30,18 @@ var NoSheet = domain.Text{ZH: "本机还没有密钥封存单，不能备份：�
 	EN: "This box has no emergency sheet yet, so it makes no backup: run fengqiao new-sheet on its terminal, print and seal the sheet."}
 
 func (b *Views) LacksSheet() bool {
-	return b.Organisation() != "" && b.ID.Recipient() == "" && !b.SetupNeeded()
+	return b.Ledger.Organisation() != "" && b.Ledger.ID.Recipient() == "" && !b.Ledger.SetupNeeded()
 }
 
 // Notice is what such a box says on every page; zero for all others.
-func (b *Views) Notice() domain.Text { return b.noticeOf(b.AskCounty()) }
+func (b *Views) Notice() domain.Text { return b.noticeOf(b.Ledger.LinkStatus()) }
 
 func (b *Views) noticeOf(l countylink.CountyLink, joined bool) domain.Text {
 	if !joined {
-		return b.Joining()
+		return b.Ledger.Joining()
 	}
-	own := b.Organisation()
-	name := b.NameOf(own)
+	own := b.Ledger.Organisation()
+	name := b.Lookup.NameOf(own)
 	if l.Removed {
 		return health.Say(
 			"本机已不在县级联网中，可能已有新机接替：请到“%s”现用的机器上办理，在这里写下的别人看不到。带回这里写下的：请县里开一个入网码，由系统管理员在“县级联网”页填入（终端：fengqiao join）",
@@ -51,14 +51,14 @@ func (b *Views) noticeOf(l countylink.CountyLink, joined bool) domain.Text {
 			name,
 		)
 	}
-	m := b.Policy.Load().Members
-	if _, in := m.Box(b.ID.Origin()); !in {
+	m := b.Ledger.Policy.Load().Members
+	if _, in := m.Box(b.Ledger.ID.Origin()); !in {
 		return domain.Text{}
 	}
 	seat := m.Seat(own).Origin
 	holder, known := m.Box(seat)
 	switch {
-	case !known || seat == b.ID.Origin():
+	case !known || seat == b.Ledger.ID.Origin():
 		return domain.Text{}
 	case holder.Organisation == own:
 		return health.Say("“%s”已改用另一台机器，请到那台上办理；这里写下的会送到那里，由那里的人决定是否采纳",
@@ -69,8 +69,8 @@ func (b *Views) noticeOf(l countylink.CountyLink, joined bool) domain.Text {
 		"The box of %[2]s stands in for %[1]s: sign in there as name@%[3]s; what was written here is sent there. "+
 			"To give the seat back, run at the county: fengqiao county seat move %[3]s %[4]s",
 		name,
-		b.NameOf(holder.Organisation),
+		b.Lookup.NameOf(holder.Organisation),
 		own,
-		b.Origin()[2:10],
+		b.Ledger.Origin()[2:10],
 	)
 }

@@ -14,12 +14,12 @@ import (
 // Open decrypts a value for the viewer. Pages, papers and search all read through it, so that
 // a withheld reporter and the copies of a restricted matter are hidden in each of them.
 func (v *Viewer) Open(r *domain.Record, f envelope.SealedField) (string, error) {
-	text, err := v.Box.Open(r, f)
+	text, err := v.Box.Ledger.Open(r, f)
 	if err != nil {
 		return "", err
 	}
 	if r.Custodian == "" { // It holds former or late values only. The record itself says who reads them.
-		if r, err = v.Box.Record(r.ID); errors.Is(err, errs.ErrNotFound) {
+		if r, err = v.Box.Ledger.Record(r.ID); errors.Is(err, errs.ErrNotFound) {
 			return text, nil
 		} else if err != nil {
 			return "", err
@@ -32,7 +32,7 @@ func (v *Viewer) Open(r *domain.Record, f envelope.SealedField) (string, error) 
 	if text, err = v.withoutExcerpts(def, r, f.Path, text); err != nil || !v.Policy.WithholdsReporter(v.Caller, r) {
 		return text, err
 	}
-	return v.Box.WithoutReporter(def, r, f, text)
+	return v.Box.Lookup.WithoutReporter(def, r, f, text)
 }
 
 // NoteRead enters in the audit log that the viewer reads a matter's text outside its page. It refuses who may not read that.
@@ -60,7 +60,7 @@ func (v *Viewer) withoutExcerpts(def *domain.Definition, r *domain.Record, path,
 	if field, known := def.FieldAt(path); known && field.Sensitivity == domain.SenseSecret {
 		return text, nil // No page shows it, and it may be the link to the matter.
 	}
-	declared, excerpts, err := v.Box.ExcerptsOf(r)
+	declared, excerpts, err := v.Box.Matters.ExcerptsOf(r)
 	if err != nil || len(excerpts) == 0 || declared.Excerpts == nil && policy.IsMachine(v.Caller.Subject) {
 		return text, err
 	}
@@ -87,7 +87,7 @@ func (v *Viewer) withoutExcerpts(def *domain.Definition, r *domain.Record, path,
 		case carried:
 			return instead, nil
 		default: // People repeat the matter's words in titles and reports.
-			if text, err = v.Box.ReplaceQuotes(origin.Def, origin.Record, text, instead); err != nil {
+			if text, err = v.Box.Lookup.ReplaceQuotes(origin.Def, origin.Record, text, instead); err != nil {
 				return "", err
 			}
 		}
@@ -96,7 +96,7 @@ func (v *Viewer) withoutExcerpts(def *domain.Definition, r *domain.Record, path,
 }
 
 func (v *Viewer) isAccused(r *domain.Record) (bool, error) {
-	accused, err := v.Box.AccusedOf(r)
+	accused, err := v.Box.Lookup.AccusedOf(r)
 	return accused.Involves(v.Policy, r, v.Caller.User.String()), err
 }
 

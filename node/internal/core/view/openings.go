@@ -86,7 +86,7 @@ func (b *Views) turnDay(now int64) {
 		return
 	}
 	from := startOfDay(now).UnixMilli()
-	log, err := b.Storage.Audit.Read(audit.Filter{Action: actionOpened, From: from, To: from + records.Day.Milliseconds(), Soon: true})
+	log, err := b.Ledger.Storage.Audit.Read(audit.Filter{Action: actionOpened, From: from, To: from + records.Day.Milliseconds(), Soon: true})
 	if err != nil { // A damaged log must not close every matter. An opening may then be entered twice.
 		slog.Warn("reading today's openings from the audit log", "error", err)
 	}
@@ -129,7 +129,7 @@ func (v *Viewer) enterOpening(f lookup.Found, newest int64) (newer bool, err err
 		if newest > 0 {
 			entry.Details = map[string]string{detailNewest: records.Itoa(newest)}
 		}
-		if err := b.NoteReading(v.Caller.User, entry); err != nil {
+		if err := b.Ledger.NoteReading(v.Caller.User, entry); err != nil {
 			return false, err
 		}
 	}
@@ -159,7 +159,7 @@ func (b *Views) Openings(ctx context.Context, from, to int64) (map[string][]Open
 	if err != nil {
 		return nil, err
 	}
-	log, err := b.Storage.Audit.Read(audit.Filter{Action: actionOpened, From: from, To: to, Soon: true})
+	log, err := b.Ledger.Storage.Audit.Read(audit.Filter{Action: actionOpened, From: from, To: to, Soon: true})
 	if err != nil {
 		return nil, err
 	}
@@ -186,7 +186,7 @@ func (b *Views) Openings(ctx context.Context, from, to int64) (map[string][]Open
 }
 
 func (b *Views) sightingsBetween(ctx context.Context, from, to int64) (out []sighting, err error) {
-	for _, tenant := range b.Policy.Load().SeatsOf(b.ID.Origin(), b.Organisation()) {
+	for _, tenant := range b.Ledger.Policy.Load().SeatsOf(b.Ledger.ID.Origin(), b.Ledger.Organisation()) {
 		for day := startOfDay(from); day.UnixMilli() < to; day = day.AddDate(0, 0, 1) {
 			rows, err := b.sightings.Scan(tenant, records.DayOf(day.UnixMilli())+"/")
 			if err = cmp.Or(err, ctx.Err()); err != nil {

@@ -48,7 +48,7 @@ func (h *Tenant) Knows(day string) bool { return h.Known() && records.DayOf(h.as
 // TenantsOf finds an organisation and the townships below it, and up to when
 // each is known.
 func (v *Viewer) TenantsOf(org string) (out []Tenant, err error) {
-	lines := v.Box.CountyReach().Houses()
+	lines := v.Box.Ledger.CountyReach().Houses()
 	for _, code := range v.Policy.Tenants(org) {
 		h, err := v.tenant(code, lines)
 		if err != nil {
@@ -85,7 +85,7 @@ func (h *Tenant) Add(t api.WallToday) {
 
 // tenant finds until when this box knows all of a tenant.
 func (v *Viewer) tenant(code string, lines map[string]countylink.TenantLink) (Tenant, error) {
-	if code == v.Box.Organisation() || v.Box.Sits(code) {
+	if code == v.Box.Ledger.Organisation() || v.Box.Ledger.HoldsSeat(code) {
 		return Tenant{Code: code, Reach: reachHere, asOf: v.Now}, nil
 	}
 	line, has := lines[code]
@@ -112,7 +112,7 @@ func (v *Viewer) tenant(code string, lines map[string]countylink.TenantLink) (Te
 func (v *Viewer) lastChange(tenant string) (last int64, err error) {
 	for _, kind := range v.Policy.Casework() {
 		prefix := records.KeyOf("c", tenant, kind)
-		hits, err := v.Box.Store.Scan(prefix, nil, false, 1)
+		hits, err := v.Box.Ledger.Store.Scan(prefix, nil, false, 1)
 		if err != nil {
 			return 0, err
 		}
@@ -146,7 +146,7 @@ func (v *Viewer) Place(h Tenant) api.WallPlace {
 
 // EachMark visits the open matters of some tenants that stand out.
 func (v *Viewer) EachMark(tenants []string, visit func(ledger.Mark)) error {
-	s := &v.Box.Flow.Strays
+	s := &v.Box.Ledger.Flow.Strays
 	s.Mu.Lock()
 	defer s.Mu.Unlock()
 	if err := v.knowStrays(); err != nil {
@@ -163,7 +163,7 @@ func (v *Viewer) EachMark(tenants []string, visit func(ledger.Mark)) error {
 // OfficePhone is a colleague's number, for calls in office; "" when none is
 // known here.
 func (b *Views) OfficePhone(id envelope.RecordID) string {
-	r, err := b.Record(id)
+	r, err := b.Ledger.Record(id)
 	if err != nil {
 		return ""
 	}
@@ -171,7 +171,7 @@ func (b *Views) OfficePhone(id envelope.RecordID) string {
 	if !ok {
 		return ""
 	}
-	phone, err := b.Open(r, f)
+	phone, err := b.Ledger.Open(r, f)
 	if err != nil {
 		return "" // sealed to another tenant
 	}
@@ -183,19 +183,19 @@ func (b *Views) OfficePhone(id envelope.RecordID) string {
 func (v *Viewer) MayReport() bool {
 	return slices.ContainsFunc(v.Caller.Grants, func(g domain.Grant) bool {
 		return slices.Contains([]string{domain.RoleDutyOfficer, domain.RoleLeader, domain.RoleCountyOfficer}, g.Role) &&
-			domain.Within(v.Policy, v.Box.Organisation(), g.Organisation)
+			domain.Within(v.Policy, v.Box.Ledger.Organisation(), g.Organisation)
 	})
 }
 
 // knowStrays looks for them where nobody did; their lock is held.
 func (v *Viewer) knowStrays() error {
 	y, m, d := time.UnixMilli(v.Now).In(records.Local).Date()
-	return v.Box.KnowStrays(time.Date(y, m, d, 0, 0, 0, 0, records.Local).UnixMilli())
+	return v.Box.Ledger.KnowStrays(time.Date(y, m, d, 0, 0, 0, 0, records.Local).UnixMilli())
 }
 
 // InVillages adds up a counter by village, of what a tenant has itself.
 func (v *Viewer) InVillages(tenant string, prefix []byte) (map[string]int64, error) {
-	s := &v.Box.Flow.Strays
+	s := &v.Box.Ledger.Flow.Strays
 	s.Mu.Lock()
 	defer s.Mu.Unlock()
 	if err := v.knowStrays(); err != nil {
@@ -222,7 +222,7 @@ const (
 
 // AddBy adds up a counter by the first part of its key behind a prefix.
 func (v *Viewer) AddBy(sums map[string]int64, prefix []byte) error {
-	return v.Box.Store.EachPrefix(prefix, func(key []byte, n int64) error {
+	return v.Box.Ledger.Store.EachPrefix(prefix, func(key []byte, n int64) error {
 		sums[records.KeyParts(key[len(prefix):])[0]] += n
 		return nil
 	})

@@ -34,11 +34,11 @@ type look struct {
 
 // Present says what the caller does with a record and gives the others.
 func (b *Views) Present(c policy.Caller, id envelope.RecordID, in api.PresenceInput) ([]api.Present, error) {
-	if _, _, err := b.Visible(b.Policy.Load(), c.Subject, id); err != nil {
+	if _, _, err := b.Lookup.Visible(b.Ledger.Policy.Load(), c.Subject, id); err != nil {
 		return nil, err
 	}
 	if b.presence.mark(id, c.User, in, time.Now()) {
-		b.Flow.Hub.Publish([]ledger.Event{{Record: id, Kind: KindPresence}})
+		b.Ledger.Flow.Hub.Publish([]ledger.Event{{Record: id, Kind: KindPresence}})
 	}
 	return b.others(id, c.User), nil
 }
@@ -98,7 +98,7 @@ func (b *Views) others(record, user envelope.RecordID) []api.Present {
 	out := []api.Present{}
 	for u, l := range b.presence.at(record, time.Now()) {
 		if u != user {
-			out = append(out, api.Present{ID: u.String(), Name: b.StaffName(u), Step: l.step})
+			out = append(out, api.Present{ID: u.String(), Name: b.Lookup.StaffName(u), Step: l.step})
 		}
 	}
 	slices.SortFunc(out, func(a, c api.Present) int { return strings.Compare(a.ID, c.ID) })

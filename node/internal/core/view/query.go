@@ -70,15 +70,15 @@ const (
 	maxScan = 5_000
 )
 
-// Records lists what the query asks for, as far as the caller may see it.
+// Query lists what the query asks for, as far as the caller may see it.
 // What a township's figures count its list shows: casework, no notices.
-func (b *Views) Records(ctx context.Context, c policy.Caller, q Query) (Page, error) {
-	if err := b.Listed(); err != nil {
+func (b *Views) Query(ctx context.Context, c policy.Caller, q Query) (Page, error) {
+	if err := b.Ledger.Refresh(); err != nil {
 		return Page{}, err
 	}
-	now, _ := b.Clock.Now()
+	now, _ := b.Ledger.Clock.Now()
 	page := Page{AsOf: now}
-	q = q.filled(b.Policy.Load())
+	q = q.filled(b.Ledger.Policy.Load())
 	if q.Overdue || q.Queue == "overdue" {
 		q.Due = now + 1
 	}
@@ -116,22 +116,22 @@ func (b *Views) personal(c policy.Caller, q Query) *lookup.Sweep {
 	case "mine":
 		prefixes := [][]byte{records.KeyOf("a", me)}
 		for _, o := range OwnOrganisations(c) {
-			for _, holder := range append(policy.Predecessors(b.Policy.Load(), o), o) {
+			for _, holder := range append(policy.Predecessors(b.Ledger.Policy.Load(), o), o) {
 				prefixes = append(prefixes, records.KeyOf("h", holder))
 			}
 		}
 		for _, a := range c.Actors() {
-			for _, unit := range domain.Units(b.Policy.Load(), a) {
+			for _, unit := range domain.Units(b.Ledger.Policy.Load(), a) {
 				prefixes = append(prefixes, records.KeyOf("y", unit))
 			}
 		}
-		return b.Sweep(false, prefixes...)
+		return b.Lookup.MergeIndexes(false, prefixes...)
 	case "assigned":
-		return b.Sweep(false, records.KeyOf("a", me))
+		return b.Lookup.MergeIndexes(false, records.KeyOf("a", me))
 	case "reported":
-		return b.Sweep(true, records.KeyOf(q.whole("u"), me))
+		return b.Lookup.MergeIndexes(true, records.KeyOf(q.whole("u"), me))
 	case "copied":
-		return b.Sweep(true, targetLists(b.Policy.Load(), c, "t")...)
+		return b.Lookup.MergeIndexes(true, targetLists(b.Ledger.Policy.Load(), c, "t")...)
 	case "unread":
 		return b.unreadLists(c)
 	}
@@ -143,8 +143,8 @@ func (b *Views) narrowest(c policy.Caller, q Query) *lookup.Sweep {
 	if l := b.personal(c, q); l != nil {
 		return l
 	}
-	p := b.Policy.Load()
-	kinds, tenants := q.Kinds, []string{p.HomeOf(c, b.Organisation())}
+	p := b.Ledger.Policy.Load()
+	kinds, tenants := q.Kinds, []string{p.HomeOf(c, b.Ledger.Organisation())}
 	if len(kinds) == 0 {
 		kinds = p.MatterKinds()
 	}
@@ -162,24 +162,24 @@ func (b *Views) narrowest(c policy.Caller, q Query) *lookup.Sweep {
 	var l *lookup.Sweep
 	switch {
 	case q.Due > 0: // the one list by due time; the rest filters
-		l = b.Sweep(false, lists("o", tenants)...)
+		l = b.Lookup.MergeIndexes(false, lists("o", tenants)...)
 		l.Over = func(due int64) bool { return due >= q.Due }
 	case q.Village != "":
-		l = b.Sweep(true, lists("v", []string{q.Village})...)
+		l = b.Lookup.MergeIndexes(true, lists("v", []string{q.Village})...)
 		l.Over = func(made int64) bool { return made < q.From }
 	case q.State != "":
-		l = b.Sweep(false, lists("s", tenants, q.State)...)
+		l = b.Lookup.MergeIndexes(false, lists("s", tenants, q.State)...)
 	case q.Queue == "incoming", q.From > 0 || q.To > 0:
 		var all [][]byte
 		for _, kind := range kinds {
 			all = append(all, records.KeyOf(q.whole("k"), kind))
 		}
-		l = b.Sweep(true, all...)
+		l = b.Lookup.MergeIndexes(true, all...)
 		l.Over = func(made int64) bool { return made < q.From }
 	case q.stillOpen():
-		l = b.Sweep(false, lists("o", tenants)...)
+		l = b.Lookup.MergeIndexes(false, lists("o", tenants)...)
 	default:
-		l = b.Sweep(false, lists("c", tenants)...)
+		l = b.Lookup.MergeIndexes(false, lists("c", tenants)...)
 		l.Over = func(changed int64) bool { return math.MaxInt64-changed < q.Closed }
 	}
 	return l
@@ -191,7 +191,7 @@ func (b *Views) asked(p *policy.Policy, q Query) []string {
 	case "":
 		return nil
 	case AllTowns:
-		return p.Tenants(b.Organisation())
+		return p.Tenants(b.Ledger.Organisation())
 	}
 	return []string{q.Town}
 }
@@ -230,8 +230,8 @@ func OwnOrganisations(c policy.Caller) []string {
 
 // Find reads one hit and applies rights and filters.
 func (b *Views) Find(c policy.Caller, q Query, id envelope.RecordID) (lookup.Found, bool, error) {
-	p := b.Policy.Load()
-	r, err := b.Record(id)
+	p := b.Ledger.Policy.Load()
+	r, err := b.Ledger.Record(id)
 	if errors.Is(err, errs.ErrNotFound) {
 		return lookup.Found{}, false, nil
 	}
@@ -243,16 +243,16 @@ func (b *Views) Find(c policy.Caller, q Query, id envelope.RecordID) (lookup.Fou
 	if !ok || !matches(q, b.asked(p, q), def, r) || len(q.Kinds) == 0 && !policy.IsMatter(def) && !told {
 		return lookup.Found{}, false, nil
 	}
-	if counts, err := b.Imported(r); err != nil || !counts {
+	if counts, err := b.Ledger.InEffect(r); err != nil || !counts {
 		return lookup.Found{}, false, err
 	}
-	if told && !slices.ContainsFunc(r.Copies, func(x domain.Copy) bool { return b.Viewer(c).told(r, x) }) {
+	if told && !slices.ContainsFunc(r.Copies, func(x domain.Copy) bool { return b.For(c).told(r, x) }) {
 		return lookup.Found{}, false, nil // it went to the area, for those who run it
 	}
-	if q.Queue == "unread" && records.IsOpen(def, r) && b.Viewer(c).Helps(r) {
+	if q.Queue == "unread" && records.IsOpen(def, r) && b.For(c).Helps(r) {
 		return lookup.Found{}, false, nil // it stands with what is theirs to do
 	}
-	if q.Queue == "unread" && def.Family == domain.FamilyNotice && !b.Viewer(c).Unread(r) {
+	if q.Queue == "unread" && def.Family == domain.FamilyNotice && !b.For(c).Unread(r) {
 		return lookup.Found{}, false, nil // each reader reads a notice for themselves
 	}
 	if q.Queue == "first" && !isFirst(def, r) {
@@ -341,11 +341,11 @@ func parseCursor(s string) ([]byte, error) {
 	return place, nil
 }
 
-// Every gives all records of a list that pass, page after page.
-func (b *Views) Every(ctx context.Context, c policy.Caller, q Query, keep func(lookup.Found) bool) ([]lookup.Found, error) {
+// QueryAll gives all records of a list that pass, page after page.
+func (b *Views) QueryAll(ctx context.Context, c policy.Caller, q Query, keep func(lookup.Found) bool) ([]lookup.Found, error) {
 	var out []lookup.Found
 	for q.Limit = ledger.MaxPage; ; {
-		page, err := b.Records(ctx, c, q)
+		page, err := b.Query(ctx, c, q)
 		if err != nil {
 			return nil, err
 		}
@@ -376,6 +376,6 @@ func (v *Viewer) Rows(found []lookup.Found) ([]api.RecordRow, error) {
 // box: only then is a counter theirs to read.
 func (v *Viewer) SeesKind(kind string) bool {
 	def, _, ok := v.Policy.Kind(kind)
-	org := v.Box.Organisation()
+	org := v.Box.Ledger.Organisation()
 	return ok && v.See(def, &domain.Record{Custodian: org, Holder: org}).Sight > domain.SightNone
 }

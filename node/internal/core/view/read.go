@@ -25,12 +25,12 @@ func seeInFigure(p *policy.Policy, c policy.Caller, def *domain.Definition, r *d
 
 // Read loads a record as the viewer may see it. It returns errs.ErrNotFound if they may see nothing of it.
 func (v *Viewer) Read(id envelope.RecordID) (lookup.Found, error) {
-	return v.Box.ReadAs(v.Policy, v.Caller.Subject, id)
+	return v.Box.Lookup.ReadAs(v.Policy, v.Caller.Subject, id)
 }
 
-// View returns the page of a record as the caller may see it.
-func (b *Views) View(c policy.Caller, id envelope.RecordID) (api.Record, error) {
-	v := b.Viewer(c)
+// Page returns the page of a record as the caller may see it.
+func (b *Views) Page(c policy.Caller, id envelope.RecordID) (api.Record, error) {
+	v := b.For(c)
 	f, _, err := v.open(id)
 	if err != nil {
 		return api.Record{}, err
@@ -44,7 +44,7 @@ func (v *Viewer) open(id envelope.RecordID) (f lookup.Found, audited bool, err e
 	if f, err = v.Read(id); err != nil {
 		return f, false, err
 	}
-	if err := v.Box.NoteShown(v.Caller, f.Def, f.Record, true); err != nil {
+	if err := v.Box.MarkDelivered(v.Caller, f.Def, f.Record, true); err != nil {
 		return lookup.Found{}, false, err
 	}
 	audited, err = v.noteOpened(f)

@@ -60,9 +60,9 @@ func SentOut(def *domain.Definition, r *domain.Record) *domain.Entry {
 	return nil
 }
 
-// NoteShown notes that a screen of the addressee lists a matter, or that
+// MarkDelivered notes that a screen of the addressee lists a matter, or that
 // somebody there opened it.
-func (b *Views) NoteShown(c policy.Caller, def *domain.Definition, r *domain.Record, read bool) error {
+func (b *Views) MarkDelivered(c policy.Caller, def *domain.Definition, r *domain.Record, read bool) error {
 	sent := SentOut(def, r)
 	if c.Away || sent == nil || sent.Actor.User == c.User || !slices.Contains(OwnOrganisations(c), sent.Target) {
 		return nil
@@ -71,14 +71,14 @@ func (b *Views) NoteShown(c policy.Caller, def *domain.Definition, r *domain.Rec
 	if err != nil || s.Delivered > 0 && (!read || s.Read > 0) {
 		return err
 	}
-	now, _ := b.Clock.Now()
+	now, _ := b.Ledger.Clock.Now()
 	if s.Delivered == 0 {
 		s.Delivered = now
 	}
 	if read {
 		s.Read, s.By = now, c.User
 	}
-	tenant, key := b.Policy.Load().TenantOf(sent.Target), domain.OpText(sent.Op)
+	tenant, key := b.Ledger.Policy.Load().TenantOf(sent.Target), domain.OpText(sent.Op)
 	if !b.receipts.Writable(tenant) {
 		return nil // The seat has left this box, and the reader's session ends with it.
 	}
@@ -94,7 +94,7 @@ func (b *Views) NoteShown(c policy.Caller, def *domain.Definition, r *domain.Rec
 }
 
 func (b *Views) shownOf(sent *domain.Entry) (s shown, err error) {
-	tenant, key := b.Policy.Load().TenantOf(sent.Target), domain.OpText(sent.Op)
+	tenant, key := b.Ledger.Policy.Load().TenantOf(sent.Target), domain.OpText(sent.Op)
 	read, err := b.receipts.Get(tenant, key+readSuffix, &s)
 	if err == nil && !read {
 		_, err = b.receipts.Get(tenant, key, &s)
@@ -105,11 +105,11 @@ func (b *Views) shownOf(sent *domain.Entry) (s shown, err error) {
 // receiptTenant finds the tenant of a receipt in local.db, whose key names only the dispatch.
 func (b *Views) receiptTenant(key string) (string, error) {
 	op, _ := domain.ParseOpText(key) // A malformed key finds no verdict.
-	row, found, err := b.Store.Verdict(op)
+	row, found, err := b.Ledger.Store.Verdict(op)
 	if err != nil || !found {
 		return "", err
 	}
-	r, err := b.Record(row.Record)
+	r, err := b.Ledger.Record(row.Record)
 	if errors.Is(err, errs.ErrNotFound) {
 		return "", nil
 	}
@@ -117,7 +117,7 @@ func (b *Views) receiptTenant(key string) (string, error) {
 		return "", err
 	}
 	if at := slices.IndexFunc(r.Steps, func(e domain.Entry) bool { return e.Op == op }); at >= 0 {
-		return b.Policy.Load().TenantOf(r.Steps[at].Target), nil
+		return b.Ledger.Policy.Load().TenantOf(r.Steps[at].Target), nil
 	}
 	return "", nil
 }
@@ -152,7 +152,7 @@ func (v *Viewer) Dispatch(def *domain.Definition, r *domain.Record) (*api.Dispat
 		out.To = v.HolderName(def, r)
 	}
 	if s.Read > 0 {
-		out.ReadBy = v.Box.StaffName(s.By)
+		out.ReadBy = v.Box.Lookup.StaffName(s.By)
 	}
 	told := int64(0)
 	for _, e := range slices.Concat(records.StandingSteps(r), r.Appended) {

@@ -48,16 +48,16 @@ func (v *Viewer) on(r *domain.Record) *Viewer {
 	return &copied
 }
 
-func (b *Views) Viewer(c policy.Caller) *Viewer {
-	now, _ := b.Clock.Now()
-	return &Viewer{Box: b, Policy: b.Policy.Load(), Caller: c, Lang: c.Lang, Now: now}
+func (b *Views) For(c policy.Caller) *Viewer {
+	now, _ := b.Ledger.Clock.Now()
+	return &Viewer{Box: b, Policy: b.Ledger.Policy.Load(), Caller: c, Lang: c.Lang, Now: now}
 }
 
 func (v *Viewer) Label(table, code string) string {
 	if code == "" {
 		return ""
 	}
-	return v.Box.Kinds.Embedded.Label(table, code).In(v.Lang)
+	return v.Box.Ledger.Kinds.Embedded.Label(table, code).In(v.Lang)
 }
 
 // KindTitle names a kind in force; a code that is none stays itself.
@@ -289,7 +289,7 @@ func (v *Viewer) AccountName(id string) string {
 	if name, changed := v.formerName(id); changed {
 		return name
 	}
-	return v.Box.AccountNameIn(id, v.Lang)
+	return v.Box.Lookup.AccountNameIn(id, v.Lang)
 }
 
 // Mine reports whether it is the reader's turn. That of an entry in a register is
@@ -381,7 +381,7 @@ func (v *Viewer) fields(f lookup.Found) (map[string]api.Value, error) {
 func (v *Viewer) Sealed(f lookup.Found, field *domain.Field, s envelope.SealedField, r *domain.Record) (*api.Value, error) {
 	switch {
 	case s.Path == domain.FieldAccused && f.Sight >= domain.SightTeam && domain.Accuses(f.Def, r.Bare()):
-		of, err := v.Box.AccusedOf(r.Bare())
+		of, err := v.Box.Lookup.AccusedOf(r.Bare())
 		return &api.Value{V: []string(of), Text: v.accusedText(of)}, err
 	case field.Sensitivity == domain.SenseSecret:
 		return nil, nil
@@ -470,7 +470,7 @@ func (v *Viewer) Page(f lookup.Found) (out api.Record, err error) {
 	}
 	out.Presence = v.Box.others(r.ID, v.Caller.User)
 	out.Next = v.next(def, r)
-	if last, by, until := v.Box.Undoable(v.Policy, v.Caller, def, r); until > 0 && v.Box.CanUndo(v.Policy, by, r) {
+	if last, by, until := v.Box.Matters.Undoable(v.Policy, v.Caller, def, r); until > 0 && v.Box.Matters.CanUndo(v.Policy, by, r) {
 		out.Undo = &api.Undoable{Title: v.StepTitle(def, last.Step), Until: until}
 	}
 	if out.Erasing, err = v.erasing(f, matter.ConsentOn(v.Policy, def, r)); err != nil {
@@ -564,7 +564,7 @@ func (v *Viewer) Entry(f lookup.Found, e domain.Entry) (api.TimelineEntry, error
 	} else if restricts(e) {
 		t.Title = v.Say("随相关事项限制知悉", "Restricted as a matter that belongs to it")
 	}
-	if mark := records.MarkOf(e); mark != "" && v.Box.Kinds.Embedded.HasCode(nil, "step_mark", mark) {
+	if mark := records.MarkOf(e); mark != "" && v.Box.Ledger.Kinds.Embedded.HasCode(nil, "step_mark", mark) {
 		t.Title, e.Inputs = v.Label("step_mark", mark), nil
 	} else if mark == domain.MarkCardNotDue {
 		card := cardTitles[records.Text(e.Inputs["colour"])]
@@ -631,14 +631,14 @@ func (v *Viewer) noteValue(f lookup.Found, e domain.Entry, note *envelope.Sealed
 func (v *Viewer) ActorName(a envelope.Actor) string {
 	switch a.Role {
 	case domain.RoleBox:
-		if tenant := v.Policy.TenantOf(a.Organisation); tenant != v.Box.Organisation() {
+		if tenant := v.Policy.TenantOf(a.Organisation); tenant != v.Box.Ledger.Organisation() {
 			return v.Say(v.Policy.Name(tenant)+"的系统", "The box of "+v.Policy.Name(tenant))
 		}
 		return v.Say("本机", "System")
 	case domain.RoleTechnician:
 		return v.Say("现场技术员", "Technician")
 	}
-	if name, ok := v.Box.PersonalName(a.User); ok {
+	if name, ok := v.Box.Lookup.PersonalName(a.User); ok {
 		return name
 	}
 	return v.Label("role", a.Role)
@@ -704,7 +704,8 @@ func (v *Viewer) inputText(def *domain.Definition, step *domain.Step, name strin
 		if text == records.ReasonTwice {
 			return v.Say("编号与别的事项重复", "Another matter had the number already")
 		}
-		if v.Box.Kinds.Embedded.HasCode(nil, "merge_reason", text) { // A merge across kinds becomes a step that does not declare the input.
+		if v.Box.Ledger.Kinds.Embedded.HasCode(nil, "merge_reason", text) {
+			// A merge across kinds becomes a step that does not declare the input.
 			return v.Label("merge_reason", text)
 		}
 	case domain.InRecord:
@@ -735,7 +736,7 @@ func (v *Viewer) targets(list []string) string {
 	return strings.Join(names, v.Say("、", ", "))
 }
 
-func (v *Viewer) TargetName(t string) string { return v.Box.TargetName(v.Policy, t) }
+func (v *Viewer) TargetName(t string) string { return v.Box.Lookup.TargetName(v.Policy, t) }
 
 // changed lists what a step set. Values of persons stay masked in history.
 func (v *Viewer) changed(f lookup.Found, e domain.Entry) ([]api.FieldChange, error) {
@@ -772,12 +773,12 @@ func (v *Viewer) files(f lookup.Found) ([]api.File, error) {
 	out := []api.File{}
 	opens := len(f.Record.Files) > 0 && domain.OpensFiles(v.Policy, v.Caller.Subject, f.Def, f.Record)
 	for _, file := range records.FilesAsAttached(f.Record) {
-		state, copies, err := v.Box.WhereIs(v.Policy, f.Record, file)
+		state, copies, err := v.Box.Files.WhereIs(v.Policy, f.Record, file)
 		if err != nil {
 			return nil, err
 		}
 		note, open := fileNotes[state], state == files.FileHere
-		if state == files.FileArriving && !v.Box.Storage.Space.Spares(files.Attachment(f.Record, file).Size) {
+		if state == files.FileArriving && !v.Box.Ledger.Storage.Space.Spares(files.Attachment(f.Record, file).Size) {
 			note, open = v.Box.cramped(copies > 0)
 		}
 		item := api.File{Hash: fmt.Sprintf("%x", file.Hash[:]), Size: file.Size, Media: file.Media, Document: file.Document,
@@ -791,7 +792,7 @@ func (v *Viewer) files(f lookup.Found) ([]api.File, error) {
 			}
 		}
 		if f.Sight >= domain.SightText || own {
-			item.Name = v.Box.FileName(f.Def, f.Record, file)
+			item.Name = v.Box.Files.Name(f.Def, f.Record, file)
 		}
 		out = append(out, item)
 	}
@@ -811,7 +812,7 @@ var fileNotes = map[string]domain.Text{
 // cramped says what people can do about an attachment that this disk has no
 // room for, and whether they can open it now.
 func (b *Views) cramped(elsewhere bool) (note domain.Text, open bool) {
-	if line, _ := b.AskCounty(); !elsewhere || len(line.Boxes) == 0 {
+	if line, _ := b.Ledger.LinkStatus(); !elsewhere || len(line.Boxes) == 0 {
 		return domain.Text{
 			ZH: "本机磁盘空间不足，没有保存这份附件；线路恢复后可以打开",
 			EN: "This box's disk has no room for it; it can be opened when the line is up.",
@@ -861,14 +862,14 @@ func (v *Viewer) relatives(f lookup.Found, out *api.Record) {
 func (v *Viewer) ReaderName(r *domain.Record, reader envelope.RecordID) string {
 	at := slices.IndexFunc(r.Appended, func(e domain.Entry) bool { return e.Effect == domain.Receipt && e.Actor.User == reader })
 	if at < 0 {
-		return v.Box.StaffName(reader)
+		return v.Box.Lookup.StaffName(reader)
 	}
 	return v.ActorName(r.Appended[at].Actor)
 }
 
 // Link returns the link to another record, or none if the viewer may not know of it.
 func (v *Viewer) Link(id envelope.RecordID, relation string) []api.Link {
-	r, def, err := v.Box.Visible(v.Policy, v.Caller.Subject, id)
+	r, def, err := v.Box.Lookup.Visible(v.Policy, v.Caller.Subject, id)
 	if err != nil {
 		return nil
 	}
@@ -915,7 +916,7 @@ func (v *Viewer) sees(id string) bool {
 	if err != nil {
 		return false
 	}
-	_, _, err = v.Box.Visible(v.Policy, v.Caller.Subject, rid)
+	_, _, err = v.Box.Lookup.Visible(v.Policy, v.Caller.Subject, rid)
 	return err == nil
 }
 

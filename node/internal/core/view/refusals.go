@@ -41,11 +41,11 @@ func (q *refusalQuota) take(who string, stranger bool, now int64) (audited, last
 // NoteRefusal audits a refused request, within a quota. The user is zero without a session, and so is the record if
 // the request names none. The request is its operation's id, and the guard says why it was refused.
 func (b *Views) NoteRefusal(user, record envelope.RecordID, address, request, guard string) error {
-	who, note := address, b.Note
+	who, note := address, b.Ledger.AuditSystem
 	if !user.IsZero() {
-		who, note = user.String(), func(e audit.Entry) error { return b.NoteFor(user, e) }
+		who, note = user.String(), func(e audit.Entry) error { return b.Ledger.AuditUser(user, e) }
 	}
-	now, _ := b.Clock.Now()
+	now, _ := b.Ledger.Clock.Now()
 	audited, last := b.refusals.take(who, user.IsZero(), now)
 	if !audited {
 		return nil

@@ -24,7 +24,7 @@ const revealLife = time.Minute
 // Reveal gives the full value of a masked field to the case team. The
 // reading is on disk before the value is answered.
 func (b *Views) Reveal(c policy.Caller, id envelope.RecordID, path, reason, address string) (api.Revealed, error) {
-	v := b.Viewer(c)
+	v := b.For(c)
 	found, err := v.Read(id)
 	if err != nil {
 		return api.Revealed{}, err
@@ -37,7 +37,7 @@ func (b *Views) Reveal(c policy.Caller, id envelope.RecordID, path, reason, addr
 	if !v.reveals(found, field) || v.withholds(def, r, path) {
 		return api.Revealed{}, errs.ErrForbidden
 	}
-	if !b.Kinds.Embedded.HasCode(nil, "reveal_reason", reason) {
+	if !b.Ledger.Kinds.Embedded.HasCode(nil, "reveal_reason", reason) {
 		return api.Revealed{}, &errs.InputError{
 			Fields: []errs.FieldError{{Path: "reason", Code: "unknown_code", Message: domain.Text{ZH: "请选择查看原因", EN: "Choose a reason."}}},
 		}
@@ -46,10 +46,10 @@ func (b *Views) Reveal(c policy.Caller, id envelope.RecordID, path, reason, addr
 	if !ok {
 		return api.Revealed{}, errs.ErrNotFound
 	}
-	if err := b.Viewer(c).paceReveal(found, address); err != nil {
+	if err := b.For(c).paceReveal(found, address); err != nil {
 		return api.Revealed{}, err
 	}
-	err = b.NoteFor(
+	err = b.Ledger.AuditUser(
 		c.User,
 		audit.Entry{Action: "reveal", ObjectKind: def.ID, Object: id.String(), Reason: reason, Address: address, Result: "ok",
 			Details: map[string]string{"field": path}},
@@ -57,7 +57,7 @@ func (b *Views) Reveal(c policy.Caller, id envelope.RecordID, path, reason, addr
 	if err != nil {
 		return api.Revealed{}, err
 	}
-	value, err := b.Viewer(c).Open(r, f)
+	value, err := b.For(c).Open(r, f)
 	return api.Revealed{Value: value, Until: time.Now().Add(revealLife).UnixMilli()}, err
 }
 
@@ -127,10 +127,10 @@ func (v *Viewer) noteAtOnce(f lookup.Found) error {
 		return nil
 	}
 	key := append(v.Caller.User[:], f.Record.ID[:]...)
-	if _, noted, err := v.Box.KV.Get(bucketAtOnce, key); noted || err != nil {
+	if _, noted, err := v.Box.Ledger.KV.Get(bucketAtOnce, key); noted || err != nil {
 		return err
 	}
-	err := v.Box.NoteFor(
+	err := v.Box.Ledger.AuditUser(
 		v.Caller.User,
 		audit.Entry{Action: "reveal", ObjectKind: f.Def.ID, Object: f.Record.ID.String(), Reason: records.UrgencyEmergency, Result: "ok",
 			Details: map[string]string{"field": "place, phone"}},
@@ -138,5 +138,5 @@ func (v *Viewer) noteAtOnce(f lookup.Found) error {
 	if err != nil {
 		return err
 	}
-	return diskspace.AsFull(v.Box.KV.Put(bucketAtOnce, key, []byte{1}, time.Now().Add(atOnceNoted)))
+	return diskspace.AsFull(v.Box.Ledger.KV.Put(bucketAtOnce, key, []byte{1}, time.Now().Add(atOnceNoted)))
 }

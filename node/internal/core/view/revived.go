@@ -27,7 +27,7 @@ type Access struct{ ID, Name string }
 
 // AccessOf names an account.
 func (b *Views) AccessOf(account *policy.Account) Access {
-	return Access{ID: account.Username, Name: b.StaffName(account.ID) + " (" + account.Username + ")"}
+	return Access{ID: account.Username, Name: b.Lookup.StaffName(account.ID) + " (" + account.Username + ")"}
 }
 
 // Confirmation says who has confirmed the access that the last restore brought back.
@@ -39,8 +39,8 @@ type Confirmation struct {
 
 // Confirmation returns that of the last restore. A value that cannot be read confirms nothing.
 func (b *Views) Confirmation() (c Confirmation) {
-	r, _ := b.RestorationOf()
-	if json.Unmarshal([]byte(b.ID.Extra(extraConfirmation)), &c) != nil || c.Restore != r.At {
+	r, _ := b.Ledger.RestorationOf()
+	if json.Unmarshal([]byte(b.Ledger.ID.Extra(extraConfirmation)), &c) != nil || c.Restore != r.At {
 		return Confirmation{Restore: r.At}
 	}
 	return c
@@ -56,13 +56,13 @@ func (b *Views) Confirm(change func(*Confirmation)) error {
 	if err != nil {
 		return err
 	}
-	return diskspace.AsFull(b.ID.SetExtra(map[string]string{extraConfirmation: string(raw)}))
+	return diskspace.AsFull(b.Ledger.ID.SetExtra(map[string]string{extraConfirmation: string(raw)}))
 }
 
 // AccessUnconfirmed reports whether a key that works may have been revoked. On a trial copy that never ends.
 func (b *Views) AccessUnconfirmed() bool {
-	if _, open := b.Unreviewed(); !open {
-		return b.IsTrial()
+	if _, open := b.Ledger.Unreviewed(); !open {
+		return b.Ledger.IsTrial()
 	}
 	c := b.Confirmation()
 	return !c.CaughtUp && !c.Answered
@@ -71,10 +71,10 @@ func (b *Views) AccessUnconfirmed() bool {
 // CountyCanConfirm reports whether catching up would tell what was revoked. A county that the box joined after the
 // restore may know nothing of it, and neither does a county's box that reaches no other.
 func (b *Views) CountyCanConfirm() bool {
-	r, open := b.Unreviewed()
-	if !open || b.ID.Federated() >= r.Incarnation || b.Confirmation().CaughtUp {
+	r, open := b.Ledger.Unreviewed()
+	if !open || b.Ledger.ID.Federated() >= r.Incarnation || b.Confirmation().CaughtUp {
 		return false
 	}
-	link, joined := b.AskCounty()
+	link, joined := b.Ledger.LinkStatus()
 	return joined && len(link.Boxes) > 0
 }

@@ -15,11 +15,11 @@ func (b *Views) Rouses(c policy.Caller, e ledger.Event) bool {
 	if e.Record.IsZero() || e.Badge || e.Kind == KindPresence {
 		return false
 	}
-	r, err := b.Record(e.Record)
+	r, err := b.Ledger.Record(e.Record)
 	if err != nil {
 		return false
 	}
-	v := b.Viewer(c)
+	v := b.For(c)
 	def, known := v.Policy.Definition(r.Definition)
 	switch {
 	case !known:
@@ -45,14 +45,14 @@ func (b *Views) MayHear(c policy.Caller, e ledger.Event) bool {
 	if e.Kind == records.KindCounty || e.Kind == records.KindWarning {
 		return true
 	}
-	v := b.Viewer(c)
+	v := b.For(c)
 	if e.Kind == records.KindCall {
 		return policy.HasRole(c.Grants, domain.RoleDutyOfficer)
 	}
-	if _, _, err := b.Visible(v.Policy, c.Subject, e.Record); err == nil {
+	if _, _, err := b.Lookup.Visible(v.Policy, c.Subject, e.Record); err == nil {
 		return true
 	}
-	r, err := b.Record(e.Record)
+	r, err := b.Ledger.Record(e.Record)
 	if err != nil {
 		return false
 	}
@@ -64,6 +64,6 @@ func (b *Views) MayHear(c policy.Caller, e ledger.Event) bool {
 // watch, lines to townships and what the map is drawn from. Of accounts,
 // notices, imports and badges a screen in a hall hears nothing.
 func (b *Views) OnWall(e ledger.Event) bool {
-	return e.Alarm || b.Policy.Load().IsCasework(e.Kind) && !e.Badge ||
+	return e.Alarm || b.Ledger.Policy.Load().IsCasework(e.Kind) && !e.Badge ||
 		e.Kind == records.KindOrganisation || e.Kind == records.KindCounty || b.ViewHooks.Kinds[e.Kind].OnWall
 }

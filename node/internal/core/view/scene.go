@@ -37,7 +37,7 @@ func (v *Viewer) Contacts(org string) []api.Contact {
 	}, func(a, b envelope.RecordID) int { return bytes.Compare(a[:], b[:]) })
 	for _, id := range people {
 		if phone := v.Box.OfficePhone(id); phone != "" && len(out) < mostContacts {
-			out = append(out, api.Contact{Name: v.Box.StaffName(id), Phone: phone})
+			out = append(out, api.Contact{Name: v.Box.Lookup.StaffName(id), Phone: phone})
 		}
 	}
 	return out
@@ -49,7 +49,7 @@ func (b *Views) UnitPhone(p *policy.Policy, org string) string {
 	if !ok {
 		return ""
 	}
-	r, err := b.Record(o.Record)
+	r, err := b.Ledger.Record(o.Record)
 	if err != nil {
 		return ""
 	}

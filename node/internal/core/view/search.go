@@ -22,19 +22,19 @@ const (
 func (v *Viewer) Attached(def *domain.Definition, r *domain.Record, sight domain.Sight) (out []Passage, err error) {
 	left := MaxAttached
 	for _, f := range records.FilesAsAttached(r) {
-		name := v.Box.FileName(def, r, f)
+		name := v.Box.Files.Name(def, r, f)
 		out = append(out, Passage{Class: domain.SightText, Title: v.Say("附件", "Attachment"), Text: name})
 		if sight < domain.FullSight(def) || left < 0 || !v.Box.MayUnseal(r) {
 			continue
 		}
-		text, err := v.Box.FormerText(r, f)
+		text, err := v.Box.Files.FormerText(r, f)
 		if err != nil {
 			return nil, err
 		}
 		if text != "" {
 			out = append(out, Passage{Class: domain.FullSight(def), Title: name, Text: text, File: true})
 		}
-		read, err := v.Box.SummaryOf(r, f)
+		read, err := v.Box.Files.Summary(r, f)
 		if err != nil {
 			return nil, err
 		}
@@ -100,8 +100,8 @@ func bestWindow(runes []rune, marks [][2]int) int {
 // MayUnseal: custody, an offer, a copy or the archive, not the mere holding of a key. What
 // belongs to others is known by its summary.
 func (b *Views) MayUnseal(r *domain.Record) bool {
-	own := b.Organisation()
-	p := b.Policy.Load()
+	own := b.Ledger.Organisation()
+	p := b.Ledger.Policy.Load()
 	def, known := p.Definition(r.Definition)
 	return r.Custodian == own || r.Offer != nil && r.Offer.To == own || slices.Contains(policy.NotifiedTenants(p, r), own) ||
 		known && records.InArchive(def, r, own)

@@ -53,7 +53,7 @@ func SearchWords(typed string) []string { return strings.Fields(domain.JoinNumbe
 // SearchTerms returns the keyed hashes that stand for words in the audit, sorted. The key derives from the organisation's,
 // so it outlasts a restore and a replaced box, and it is not the key of any index.
 func (b *Views) SearchTerms(words []string) (terms []string) {
-	org, founded := b.ID.Keys(b.Organisation())
+	org, founded := b.Ledger.ID.Keys(b.Ledger.Organisation())
 	if !founded {
 		return nil
 	}
@@ -104,7 +104,7 @@ func (v *Viewer) noteSought(action, kind string, words []string) error {
 	if at, noted := recent.noted[search]; noted && !stale(at) {
 		return nil
 	}
-	err := v.Box.NoteReading(v.Caller.User,
+	err := v.Box.Ledger.NoteReading(v.Caller.User,
 		audit.Entry{Action: action, ObjectKind: kind, Result: "ok", Details: map[string]string{audit.DetailTerms: search.terms}})
 	if errors.Is(err, errs.ErrFull) {
 		return nil

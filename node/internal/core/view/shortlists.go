@@ -52,7 +52,7 @@ func (b *Views) offerErasings(v *Viewer, list func(*domain.Definition, *domain.R
 	next := &shortlist{policy: v.Policy, grants: v.Caller.Grants, changes: b.shortlists.changes.Load(), made: v.Now}
 	if kept, ok := b.shortlists.byUser.Load(v.Caller.User); ok && kept.(*shortlist).serves(next) {
 		for _, id := range kept.(*shortlist).ids {
-			r, err := b.Record(id)
+			r, err := b.Ledger.Record(id)
 			if err != nil {
 				return err
 			}
@@ -67,7 +67,7 @@ func (b *Views) offerErasings(v *Viewer, list func(*domain.Definition, *domain.R
 	}
 	b.shortlists.byUser.Delete(v.Caller.User)
 	read := 0
-	err := b.EachErasing(v.Policy, records.KeyOf("e"), func(def *domain.Definition, r *domain.Record, said records.Consent) error {
+	err := b.Matters.EachErasing(v.Policy, records.KeyOf("e"), func(def *domain.Definition, r *domain.Record, said records.Consent) error {
 		listed, err := list(def, r, said)
 		if read++; listed {
 			next.ids = append(next.ids, r.ID)

@@ -25,22 +25,22 @@ func (b *Views) Line() domain.Text {
 // nobody gets through, it has the telephone: a township's box that of the county,
 // the county's those of the townships that are cut off.
 func (b *Views) Standing() (text domain.Text, well bool) {
-	if p := b.Policy.Load(); policy.IsClosed(p, b.Organisation()) {
-		return policy.ClosedText(p, b.Organisation()), false
+	if p := b.Ledger.Policy.Load(); policy.IsClosed(p, b.Ledger.Organisation()) {
+		return policy.ClosedText(p, b.Ledger.Organisation()), false
 	}
 	box := boxWell
 	if fails := b.ViewHooks.BackupFails; fails != nil && fails() {
 		box = domain.Text{ZH: "本机备份异常", EN: "This box's backup needs attention"}
 	}
-	l, joined := b.AskCounty()
+	l, joined := b.Ledger.LinkStatus()
 	if !joined {
 		return countylink.Join([]domain.Text{box, countylink.CountyAlone}), box == boxWell
 	}
-	now, p := time.Now(), b.Policy.Load()
+	now, p := time.Now(), b.Ledger.Policy.Load()
 	says, condition := l.Say(now, l.Quiet(now)), l.Condition(now)
 	well = condition == countylink.Well || condition == countylink.Reaching
 	if condition == countylink.CutOff {
-		says[0] = p.WithPhone(says[0], p.CountyOf(b.Organisation()))
+		says[0] = p.WithPhone(says[0], p.CountyOf(b.Ledger.Organisation()))
 	}
 	silent := b.silent(now)
 	if len(silent) > 0 && condition == countylink.Well {
@@ -68,15 +68,17 @@ const heardEvery = 15 * time.Second
 // silent are the tenants that a county's box cannot reach; others telephone the
 // county.
 func (b *Views) silent(now time.Time) []silence {
-	if !b.IsCounty(b.Organisation()) {
+	if !b.Lookup.IsCounty(b.Ledger.Organisation()) {
 		return nil
 	}
 	h := b.HeardOf.Load()
 	if h == nil || now.Sub(h.at) >= heardEvery {
-		h = &HeardOf{now, b.CountyReach().Houses()}
+		h = &HeardOf{now, b.Ledger.CountyReach().Houses()}
 		b.HeardOf.Store(h)
 	}
-	return slices.DeleteFunc(Silences(h.tenants, b.Lifecycle.Started, now), func(s silence) bool { return b.Sits(s.tenant) })
+	return slices.DeleteFunc(Silences(h.tenants, b.Ledger.Lifecycle.Started, now), func(s silence) bool {
+		return b.Ledger.HoldsSeat(s.tenant)
+	})
 }
 
 // namedSilent is how many tenants that are cut off stand on top by name.
@@ -111,10 +113,10 @@ var boxWell = domain.Text{ZH: "本机正常", EN: "This box is healthy"}
 // CountyCheck is the county's line of the box's health: never a failure of
 // the box.
 func (b *Views) CountyCheck() health.Check {
-	if state := b.Joining(); state.ZH != "" {
+	if state := b.Ledger.Joining(); state.ZH != "" {
 		return health.Check{Name: "county", Text: state}
 	}
-	l, ok := b.AskCounty()
+	l, ok := b.Ledger.LinkStatus()
 	if !ok {
 		return health.Check{Name: "county", OK: true, Text: countylink.CountyAlone}
 	}
@@ -129,5 +131,5 @@ func (b *Views) NoteCounty(user envelope.RecordID, action, object string, err er
 	if err != nil {
 		result = "refused"
 	}
-	return errors.Join(err, b.NoteFor(user, audit.Entry{Action: action, Object: object, Result: result}))
+	return errors.Join(err, b.Ledger.AuditUser(user, audit.Entry{Action: action, Object: object, Result: result}))
 }

@@ -4,7 +4,7 @@ import "github.com/fengqiao/fengqiao/node/internal/core/records"
 
 // successionTitle says in the timeline who passed a record to whom.
 func (v *Viewer) successionTitle(s records.Succession) string {
-	from, to := v.Box.TargetName(v.Policy, s.From), v.Box.TargetName(v.Policy, s.To)
+	from, to := v.Box.Lookup.TargetName(v.Policy, s.From), v.Box.Lookup.TargetName(v.Policy, s.To)
 	switch s.Mark {
 	case records.MarkCovered:
 		return v.Say("外出期间由"+to+"接替"+from, to+" stands in for "+from)

@@ -24,10 +24,10 @@ import (
 // have no effect, and this box asks no more.
 const StepPutAside = "put_aside"
 
-// NeverBegun is a matter that the county did not let begin, as it was reported:
+// neverBegun is a matter that the county did not let begin, as it was reported:
 // nobody has it, and its tenant can report it anew.
-func (b *Views) NeverBegun(id envelope.RecordID) (*domain.Record, error) {
-	s, err := b.Shadow(id)
+func (b *Views) neverBegun(id envelope.RecordID) (*domain.Record, error) {
+	s, err := b.Ledger.Shadow(id)
 	if err != nil || s == nil || len(s.Refused) == 0 {
 		return nil, errors.Join(err, errs.ErrNotFound)
 	}
@@ -35,7 +35,7 @@ func (b *Views) NeverBegun(id envelope.RecordID) (*domain.Record, error) {
 	if err != nil {
 		return nil, err
 	}
-	tenant := b.Policy.Load().TenantOf(op.Actor.Organisation)
+	tenant := b.Ledger.Policy.Load().TenantOf(op.Actor.Organisation)
 	return &domain.Record{ID: id, Definition: op.Definition, Custodian: tenant, Epoch: 1, Holder: tenant, Reporter: op.Actor.Organisation,
 		CreatedBy: op.Actor.User, CreatedAt: op.At, ChangedAt: op.At, Refused: true}, nil
 }
@@ -43,7 +43,7 @@ func (b *Views) NeverBegun(id envelope.RecordID) (*domain.Record, error) {
 // UnappliedOn lists what was said on a record without effect, as far as this
 // box has something to do with it: it has the matter, or its own people said it.
 func (b *Views) UnappliedOn(p *policy.Policy, r *domain.Record, s *store.Shadow) (theirs, ours []ledger.Unapplied, err error) {
-	here := b.Sits(r.Custodian)
+	here := b.Ledger.HoldsSeat(r.Custodian)
 	if here {
 		for _, l := range r.Undecided() {
 			if l.Reason == domain.ReasonPermission {
@@ -75,7 +75,7 @@ func (b *Views) UnappliedOn(p *policy.Policy, r *domain.Record, s *store.Shadow)
 		} else if repeats {
 			continue
 		}
-		own := op.Class == envelope.ClassC || op.Origin == b.ID.Origin() || !here && b.Sits(u.Tenant)
+		own := op.Class == envelope.ClassC || op.Origin == b.Ledger.ID.Origin() || !here && b.Ledger.HoldsSeat(u.Tenant)
 		aside, err := b.isAside(u, own)
 		if err != nil {
 			return nil, nil, err
@@ -123,13 +123,13 @@ func (b *Views) repeatsCreate(p *policy.Policy, r *domain.Record, op *envelope.O
 
 // hasText reports whether one of some sealed values has the path and the text of another. What cannot be opened equals nothing.
 func (b *Views) hasText(r *domain.Record, among []envelope.SealedField, want envelope.SealedField) (bool, error) {
-	text, err := b.Open(r, want)
+	text, err := b.Ledger.Open(r, want)
 	for _, f := range among {
 		if err != nil || f.Path != want.Path || f.Part != want.Part {
 			continue
 		}
 		var other string
-		if other, err = b.Open(r, f); err == nil && other == text {
+		if other, err = b.Ledger.Open(r, f); err == nil && other == text {
 			return true, nil
 		}
 	}

@@ -7,9 +7,12 @@ import (
 
 	"github.com/fengqiao/fengqiao/node/api"
 	"github.com/fengqiao/fengqiao/node/internal/core/countywide"
+	"github.com/fengqiao/fengqiao/node/internal/core/custody"
 	"github.com/fengqiao/fengqiao/node/internal/core/facts"
+	"github.com/fengqiao/fengqiao/node/internal/core/files"
 	"github.com/fengqiao/fengqiao/node/internal/core/health"
 	"github.com/fengqiao/fengqiao/node/internal/core/jobs"
+	"github.com/fengqiao/fengqiao/node/internal/core/ledger"
 	"github.com/fengqiao/fengqiao/node/internal/core/lookup"
 	"github.com/fengqiao/fengqiao/node/internal/core/matter"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
@@ -20,7 +23,11 @@ import (
 
 // Views are what the box shows.
 type Views struct {
-	*matter.Matters
+	Ledger  *ledger.Ledger
+	Lookup  *lookup.Lookup
+	Custody *custody.Custody
+	Files   *files.Files
+	Matters *matter.Matters
 
 	WordsOf   func(text string) []string                  // as the index has them; nil without one
 	Gauges    func(tenant string) ([]api.WallMark, error) // what sensors of water and rain said last
@@ -44,9 +51,9 @@ type Views struct {
 	confirming sync.Mutex // orders the changes of the Confirmation
 }
 
-// New stands on the layer below, and adds its work there.
-func New(below *matter.Matters) *Views {
-	b := &Views{Matters: below, Tally: tally.New(below), Shared: countywide.New(below.Ledger)}
+// New registers the hooks and jobs of the views.
+func New(l *ledger.Ledger, find *lookup.Lookup, keys *custody.Custody, attachments *files.Files, m *matter.Matters) *Views {
+	b := &Views{Ledger: l, Lookup: find, Custody: keys, Files: attachments, Matters: m, Tally: tally.New(m), Shared: countywide.New(l)}
 	b.ViewHooks.Kinds = map[string]KindRules{}
 	b.ViewHooks.Slots = map[any]any{}
 	b.prepare()
@@ -55,16 +62,16 @@ func New(below *matter.Matters) *Views {
 
 func (b *Views) prepare() {
 	b.ViewHooks.Catalogue = append(b.ViewHooks.Catalogue, plannedAsks)
-	b.Added.Shows = b.shown.take
-	b.Added.Health = append(b.Added.Health, b.CalendarCheck, func() []health.Check { return []health.Check{b.CountyCheck()} })
-	b.Added.Carried = append(b.Added.Carried, b.shortlists.noteCommit)
-	b.Sessions.KV = &b.KV
-	b.StepHooks.Steps = append(b.StepHooks.Steps, matter.StepHook{Take: b.takeDismissal, Rewrite: b.quoteUnapplied})
+	b.Ledger.Added.Shows = b.shown.take
+	b.Ledger.Added.Health = append(b.Ledger.Added.Health, b.calendarCheck, func() []health.Check { return []health.Check{b.CountyCheck()} })
+	b.Ledger.Added.Carried = append(b.Ledger.Added.Carried, b.shortlists.noteCommit)
+	b.Sessions.KV = &b.Ledger.KV
+	b.Matters.StepHooks.Steps = append(b.Matters.StepHooks.Steps, matter.StepHook{Take: b.takeDismissal, Rewrite: b.quoteUnapplied})
 	b.receipts = facts.New(b.Ledger, "receipts", &facts.Legacy{Bucket: bucketShown, Life: shownLife, Tenant: b.receiptTenant})
 	b.sightings = facts.New(b.Ledger, "sightings", nil)
 	b.asides = facts.New(b.Ledger, "asides", &facts.Legacy{Bucket: records.BucketBox, Prefix: records.AsidePrefix,
-		Tenant: func(string) (string, error) { return b.Organisation(), nil }})
-	b.StepHooks.Arrived = append(b.StepHooks.Arrived, b.ringPressed)
+		Tenant: func(string) (string, error) { return b.Ledger.Organisation(), nil }})
+	b.Matters.StepHooks.Arrived = append(b.Matters.StepHooks.Arrived, b.ringPressed)
 	b.Annotate = append(b.Annotate, annotateProtection, annotateExposure, annotateExcerpts, annotateLostErasure)
-	b.Added.Jobs.Add(jobs.Job{Name: "events.heartbeat", InTrial: true, Every: pulseEvery, Run: b.beat})
+	b.Ledger.Added.Jobs.Add(jobs.Job{Name: "events.heartbeat", InTrial: true, Every: pulseEvery, Run: b.beat})
 }

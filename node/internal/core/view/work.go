@@ -20,7 +20,7 @@ func (v *Viewer) WorkedOn(def *domain.Definition, r *domain.Record) (*domain.Def
 		if !replaced {
 			break
 		}
-		next, err := v.Box.Record(id)
+		next, err := v.Box.Ledger.Record(id)
 		if errors.Is(err, errs.ErrNotFound) {
 			break
 		} else if err != nil {

@@ -61,7 +61,7 @@ func (b *Account) show(c *route.Call, _ route.None) (out OwnAccount, err error) 
 	if c.Session.BreakGlass != "" {
 		return out, errs.ErrForbidden // the account is whoever's has a code
 	}
-	r, err := b.app.Records.Get(c.Session.User)
+	r, err := b.app.Records.Record(c.Session.User)
 	if err != nil {
 		return out, err
 	}
@@ -89,7 +89,7 @@ func (b *Account) signOut(c *route.Call, in OwnSignOut) (OwnAccount, error) {
 		return OwnAccount{}, errs.ErrForbidden
 	}
 	ended := b.end(c.Session, in.Device)
-	noted := b.app.Audit.Log(c.Session.User, audit.Entry{Action: "sign_out", Result: "ok", Address: c.Session.Address})
+	noted := b.app.Audit.AuditUser(c.Session.User, audit.Entry{Action: "sign_out", Result: "ok", Address: c.Session.Address})
 	if err := errors.Join(ended, noted); err != nil {
 		return OwnAccount{}, err
 	}

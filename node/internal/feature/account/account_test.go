@@ -94,7 +94,7 @@ func TestSessionOfTheReleaseBefore(t *testing.T) {
 	until := time.Now().Add(time.Hour)
 	old := fmt.Sprintf(`{"user":%q,"csrf":"x","created":1,"seen":%d,"expires":%d,"address":"10.0.0.9"}`, here.User, time.Now().UnixMilli(),
 		until.UnixMilli())
-	if err := b.Local.Put("sessions", passwords.SessionKey("old"), []byte(old), until); err != nil {
+	if err := b.Ledger.Local.Put("sessions", passwords.SessionKey("old"), []byte(old), until); err != nil {
 		t.Fatal(err)
 	}
 	got, err := takes(b, "getOwnAccount", here, nil)

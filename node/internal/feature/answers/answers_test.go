@@ -37,7 +37,7 @@ func (o office) call(more fields) envelope.RecordID {
 	maps.Copy(all, more)
 	r := o.MustCreate("duty", "event", "register", all)
 	receipt := matter.Input{Fields: fields{"followed": true, "receipt": "- 000000000000 AAAA"}}
-	if _, err := o.Step(o.t.Context(), o.BoxCaller(), r.ID, "give_receipt", "", receipt); err != nil {
+	if _, err := o.Step(o.t.Context(), o.Ledger.OwnCaller(), r.ID, "give_receipt", "", receipt); err != nil {
 		o.t.Fatal(err)
 	}
 	return r.ID
@@ -66,7 +66,7 @@ func (o office) declared(id envelope.RecordID, step string) *api.ActionAnswer {
 func (o office) expect(id envelope.RecordID, inInbox bool, want ...string) {
 	o.t.Helper()
 	o.RunUntilIdle()
-	reader := outward.NewReader(app.New(o.Viewer(o.People["duty"]).Box), app.SameComplaint)
+	reader := outward.NewReader(app.New(o.Views.For(o.People["duty"]).Box), app.SameComplaint)
 	r, def, err := reader.Find(id)
 	told, unread := reader.Read(def, r)
 	var read []string
@@ -74,9 +74,9 @@ func (o office) expect(id envelope.RecordID, inInbox bool, want ...string) {
 		words, failed := reader.Open(&text)
 		read, err = append(read, words), errors.Join(err, failed)
 	}
-	sources := o.ViewHooks.Inbox
+	sources := o.Views.ViewHooks.Inbox
 	source := sources[slices.IndexFunc(sources, func(s view.InboxSource) bool { return s.ID == "owed_answers" })]
-	rows, failed := source.Read(o.t.Context(), o.Viewer(o.People["duty"]))
+	rows, failed := source.Read(o.t.Context(), o.Views.For(o.People["duty"]))
 	listed := slices.ContainsFunc(rows, func(row view.InboxRow) bool { return row.Matter.Record.ID == id })
 	kept := o.page(id).Citizen.Promises[0].Met != 0
 	if err = errors.Join(err, unread, failed); err != nil || !slices.Equal(read, want) || listed != inInbox || kept != (len(want) > 0) {
@@ -125,7 +125,7 @@ func TestGridMembersVerificationReleasesNothing(t *testing.T) {
 	o := open(t)
 	id := o.MustCreate("grid", "event", "report", fields{"title": "路灯不亮", "type": "01"}).ID
 	receipt := matter.Input{Fields: fields{"followed": true, "receipt": "- 000000000000 AAAA"}}
-	if _, err := o.Step(t.Context(), o.BoxCaller(), id, "give_receipt", "", receipt); err != nil {
+	if _, err := o.Step(t.Context(), o.Ledger.OwnCaller(), id, "give_receipt", "", receipt); err != nil {
 		t.Fatal(err)
 	}
 	o.take("duty", id, "accept", matter.Input{})
@@ -180,12 +180,12 @@ func TestNothingLeavesUnasked(t *testing.T) {
 
 func TestAnswersOfEarlierReleasesStay(t *testing.T) {
 	o := open(t)
-	id, hook := o.call(nil), o.StepHooks.Answer
-	o.StepHooks.Answer = nil
+	id, hook := o.call(nil), o.Matters.StepHooks.Answer
+	o.Matters.StepHooks.Answer = nil
 	o.dispatch(id)
 	o.take("station", id, "reply", matter.Input{Note: "明天去修。"})
 	o.take("station", id, "resolve", result("已修好。", nil))
-	o.StepHooks.Answer = hook
+	o.Matters.StepHooks.Answer = hook
 	o.take("duty", id, "amend", matter.Input{Fields: fields{"result": "内部的话"}, Inputs: fields{"reason": "typo"}})
 	o.expect(id, false, "明天去修。", "已修好。")
 }
@@ -199,7 +199,7 @@ func TestOnlyAFilingWithAnAnswerCountsAsAnswered(t *testing.T) {
 	for _, answer := range []string{"", "已记录。"} {
 		id := o.call(nil)
 		o.take("duty", id, "file_only", matter.Input{Answer: &answer})
-		r, rules := o.MustRecord(id), o.Viewer(o.People["duty"]).Policy
+		r, rules := o.MustRecord(id), o.Views.For(o.People["duty"]).Policy
 		def, _ := rules.Definition(r.Definition)
 		counted := map[string]bool{}
 		for _, mark := range figures.Facts(figure.Matter{Record: r, Def: def, Rules: rules}).Marks {

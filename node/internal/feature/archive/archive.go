@@ -97,7 +97,7 @@ func (b *Archive) scope() (scope string, active bool, err error) {
 	if !open || err != nil || own == p.Members.County || !b.app.Node.HoldsSeat(own) {
 		return "", false, err
 	}
-	if link, _ := b.app.Node.CountyLink(); link.Outdated { // Its search would show what a mediator has corrected or withheld.
+	if link, _ := b.app.Node.LinkStatus(); link.Outdated { // Its search would show what a mediator has corrected or withheld.
 		return "", false, nil
 	}
 	return seatScope(p, own), true, nil
@@ -108,7 +108,7 @@ func seatScope(p *policy.Policy, own string) string {
 }
 
 func (b *Archive) eachCase(_ context.Context, visit func(envelope.RecordID) error) error {
-	rows := b.app.Records.Merge(false, records.KeyOf("c", b.app.Node.Organisation(), records.KindMediation))
+	rows := b.app.Records.MergeIndexes(false, records.KeyOf("c", b.app.Node.Organisation(), records.KindMediation))
 	for {
 		hit, more, err := rows.Next()
 		if err != nil || !more {
@@ -136,12 +136,12 @@ func (b *Archive) give(ctx context.Context, r *domain.Record) error {
 	if err := b.yieldToLink(ctx); err != nil {
 		return err
 	}
-	return b.app.Commands.Tx(ctx, func(t *matter.Turn) error { return t.GrantContent(r, p.Members.County) })
+	return b.app.Commands.Transact(ctx, func(t *matter.Turn) error { return t.GrantContent(r, p.Members.County) })
 }
 
 // yieldToLink pauses while much waits for the link to the county.
 func (b *Archive) yieldToLink(ctx context.Context) error {
-	if link, _ := b.app.Node.CountyLink(); link.Out > maxBacklog {
+	if link, _ := b.app.Node.LinkStatus(); link.Out > maxBacklog {
 		select {
 		case <-time.After(backlogPause):
 		case <-ctx.Done():
@@ -257,7 +257,7 @@ func (b *Archive) addBorrowed(v *view.Viewer, home string, out *ArchiveState) er
 	for _, tenant := range v.Policy.Tenants(home) {
 		all = append(all, records.KeyOf(listLent, tenant))
 	}
-	rows := b.app.Records.Merge(false, all...)
+	rows := b.app.Records.MergeIndexes(false, all...)
 	for len(out.Loans) < mostLoans {
 		hit, more, err := rows.Next()
 		if err != nil || !more {

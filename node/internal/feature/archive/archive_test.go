@@ -37,7 +37,7 @@ func TestPrivateDigestNamesNobodyAndWaitsForTheJusticeOffice(t *testing.T) {
 	}
 	expectShared := func(want bool) (seen string) {
 		t.Helper()
-		v := b.Viewer(b.People["justice"])
+		v := b.Views.For(b.People["justice"])
 		def, _ := v.Policy.Definition(r.Definition)
 		d, err := v.Digest(def, b.MustRecord(r.ID))
 		if err != nil || d.Shared() != want || d.Title != "甲与乙排水纠纷" || strings.Contains(d.Facts, "陈水根") {

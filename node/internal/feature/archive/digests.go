@@ -70,7 +70,7 @@ func sharedAgain(digest *domain.Record) bool {
 func (b *Archive) renewDigest(ctx context.Context, id envelope.RecordID) (made bool, err error) {
 	b.sharing.Lock()
 	defer b.sharing.Unlock()
-	r, err := b.app.Records.Get(id)
+	r, err := b.app.Records.Record(id)
 	if err != nil || r.Custodian != b.app.Node.Organisation() {
 		return false, err
 	}

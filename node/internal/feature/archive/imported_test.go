@@ -42,7 +42,7 @@ func TestImportedCasesReachTheCountyAndCanBeTakenBack(t *testing.T) {
 	_, err := town.ImportDivisions(t.Context(),
 		[]service.Division{{Code: fixture.Committee, Name: "枫桥镇人民调解委员会", Level: domain.LevelCommittee, Parent: fixture.Fengqiao, Abbr: "枫"}})
 	fixture.Must(t, err)
-	county.ConnectLog(agreeing{county: c})
+	county.Ledger.ConnectLog(agreeing{county: c})
 	county.People["admin"] = county.Admin(domain.RoleSystemAdmin)
 	apptest.Call[archive.ArchiveState](county, "admin", "openArchive", "", archive.ArchiveRule{Open: true})
 	job := town.ImportTwoRows("mediation", "案件名称,纠纷类别,调解委员会,申请人,被申请人\n"+
@@ -52,12 +52,12 @@ func TestImportedCasesReachTheCountyAndCanBeTakenBack(t *testing.T) {
 		settle()
 		for kind, state := range map[string]string{records.KindMediation: "archived", records.KindDigest: "shared"} {
 			read := 0
-			err := county.EachBetween(records.KeyOf("k", kind), 0, math.MaxInt64, func(r *domain.Record) error {
-				if counts, err := county.Imported(r); !counts || r.State != state {
+			err := county.Ledger.EachBetween(records.KeyOf("k", kind), 0, math.MaxInt64, func(r *domain.Record) error {
+				if counts, err := county.Ledger.InEffect(r); !counts || r.State != state {
 					return err
 				}
 				read++
-				_, err := county.Open(r, r.Sealed[0])
+				_, err := county.Ledger.Open(r, r.Sealed[0])
 				return err
 			})
 			if err != nil || read != want {

@@ -132,11 +132,11 @@ func (b *Archive) lentCopy(c *route.Call, q request) (lent *domain.Record, conte
 		return nil, contents, errCopyOnItsWay // The keys of the answer have not arrived.
 	}
 	var data []byte
-	if lent, err = b.app.Records.Get(id); err == nil && lent.Erased {
+	if lent, err = b.app.Records.Record(id); err == nil && lent.Erased {
 		return nil, contents, errNotOffered
 	}
 	if err == nil {
-		data, err = b.app.Files.Read(lent, hash)
+		data, err = b.app.Files.ReadAttached(lent, hash)
 	}
 	for _, arriving := range []error{errs.ErrNotFound, errs.ErrArriving, errs.ErrNoCopy, errs.ErrNotGranted} {
 		if errors.Is(err, arriving) {

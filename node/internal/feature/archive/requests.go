@@ -98,7 +98,7 @@ type request struct {
 }
 
 func (b *Archive) request(id envelope.RecordID) (q request, err error) {
-	if q.Record, err = b.app.Records.Get(id); err != nil {
+	if q.Record, err = b.app.Records.Record(id); err != nil {
 		return q, err
 	}
 	if q.Definition.ID != kindRequest {
@@ -111,7 +111,7 @@ func (b *Archive) request(id envelope.RecordID) (q request, err error) {
 // caseOf returns the case that a record was made from, or nil if it has not reached this box.
 func (b *Archive) caseOf(made *domain.Record) (*domain.Record, *domain.Definition, error) {
 	id, _ := records.Origin(made)
-	r, err := b.app.Records.Get(id)
+	r, err := b.app.Records.Record(id)
 	if errors.Is(err, errs.ErrNotFound) {
 		return nil, nil, nil
 	}

@@ -16,7 +16,7 @@ func (b *Archive) ArchiveRule(p *policy.Policy) (*domain.Record, error) {
 	if err != nil || len(hits) == 0 {
 		return nil, err
 	}
-	return b.app.Records.Get(hits[0].ID)
+	return b.app.Records.Record(hits[0].ID)
 }
 
 // ArchiveOpen reports whether the county keeps an archive now.

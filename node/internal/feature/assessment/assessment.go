@@ -57,7 +57,7 @@ func New(a *app.App, reg *app.Registry) {
 			Summary: "Issue or revise the scheme of a year and a level"}, b.issue),
 		route.New(route.Route{Right: takingPart, Method: route.Get, Path: "/assessments/:id", ID: "getAssessment",
 			Summary: "Scores, line by line, as frozen or as counted now"}, about(b, (*assessment).show)),
-		b.app.Audit.Export("assessment",
+		b.app.Audit.Audited("assessment",
 			route.New(route.Route{Right: takingPart, Method: route.Get, Path: "/assessments/:id/sheet", ID: "getAssessmentSheet",
 				Answers: route.MediaExcel, Summary: "The same as a workbook"}, about(b, (*assessment).workbook))),
 		route.New(route.Route{Right: takingPart, Method: route.Get, Path: "/assessments/:id/changes", ID: "listAssessmentChanges",
@@ -101,7 +101,7 @@ func schemeID(assessor string, year int, level string) envelope.RecordID {
 
 // open finds an assessment for those who run it, and those whose unit it scores.
 func (b *Assessments) open(c *route.Call, id envelope.RecordID) (*assessment, error) {
-	r, err := b.app.Records.Get(id)
+	r, err := b.app.Records.Record(id)
 	if err != nil || r.Definition.ID != kindScheme {
 		return nil, cmp.Or(err, errs.ErrNotFound)
 	}

@@ -20,7 +20,7 @@ func TestNoFreezeWhileCutOff(t *testing.T) {
 	id := "id=" + apptest.Call[assessment.AssessmentHead](top, "leader", "issueAssessment", "", assessment.SchemeInput{Scheme: scheme}).ID
 	freeze := assessment.AssessmentFreeze{Version: apptest.Call[assessment.Assessment](top, "leader", "getAssessment", id, nil).Version}
 	reach := func(l countylink.TenantLink) {
-		top.ConnectReach(&fixture.Reach{Links: map[string]countylink.TenantLink{fixture.Fengqiao: l, fixture.Diankou: {Live: true}}})
+		top.Ledger.ConnectReach(&fixture.Reach{Links: map[string]countylink.TenantLink{fixture.Fengqiao: l, fixture.Diankou: {Live: true}}})
 	}
 	reach(countylink.TenantLink{Heard: top.Time.Millis() - time.Hour.Milliseconds()})
 	top.ExpectRefusal("refused", "leader", "freezeAssessment", id, freeze)

@@ -60,15 +60,15 @@ func newInventedCounty(t testing.TB) *inventedCounty {
 	}
 	c.Box = apptest.NewFrom(t, time.Date(2026, 12, 31, 15, 0, 0, 0, records.Local),
 		fixture.Spec{Organisation: code, Name: "某县", Divisions: tree})
-	reach.CountyReach = c.CountyReach()
+	reach.CountyReach = c.Ledger.CountyReach()
 	c.Hire("leader", domain.RoleLeader, code)
-	c.ConnectReach(reach)
+	c.Ledger.ConnectReach(reach)
 	return c
 }
 
 // matter goes through some states, each so long after it began, and stops its clock in the second.
 func (c *inventedCounty) matter(kind, town string, at int64, open map[string]any, takes time.Duration, states ...string) *domain.Record {
-	def, ref, _ := c.Policy.Load().Kind(kind)
+	def, ref, _ := c.Ledger.Policy.Load().Kind(kind)
 	r := &domain.Record{ID: matter.NewRecordID(), Definition: ref, Custodian: town, Holder: town, Reporter: town, CreatedAt: at, Open: open}
 	timed, _ := def.Clock(map[string]string{"event": "handle", "mediation": "mediate"}[kind])
 	for i, state := range states {
@@ -97,12 +97,12 @@ func (c *inventedCounty) put(r *domain.Record) {
 
 func (c *inventedCounty) flush() {
 	batch := store.Batch{Rows: c.rows}
-	c.Flow.Carrier.Staging.Lock()
-	err := c.StageBatch(batch)
-	c.Flow.Carrier.Add(&ledger.Load{Batch: batch})
-	c.Flow.Carrier.Staging.Unlock()
+	c.Ledger.Flow.Carrier.Staging.Lock()
+	err := c.Ledger.StageBatch(batch)
+	c.Ledger.Flow.Carrier.Add(&ledger.Load{Batch: batch})
+	c.Ledger.Flow.Carrier.Staging.Unlock()
 	for err = cmp.Or(err, errs.ErrBehind); errors.Is(err, errs.ErrBehind); {
-		err = c.CarriedIn(context.Background())
+		err = c.Ledger.CarriedIn(context.Background())
 	}
 	if c.rows = nil; err != nil {
 		c.T.Fatal(err)
@@ -171,7 +171,7 @@ func TestAYearOf31Townships(t *testing.T) {
 func TestAMonthKnownBeforehand(t *testing.T) {
 	t.Parallel()
 	c := newInventedCounty(t)
-	types, _ := c.Kinds.Embedded.Table(matter.TableMOJ)
+	types, _ := c.Ledger.Kinds.Embedded.Table(matter.TableMOJ)
 	type fields = map[string]any
 	for k, row := range types.Rows() {
 		add := func(at int64, days time.Duration, open fields, end ...string) {

@@ -17,7 +17,7 @@ func TestReadersDoNotWaitForALongRecount(t *testing.T) {
 	const matters = 30_000
 	c := newInventedCounty(t)
 	current := func() (is bool) {
-		if err := c.Tally.Read(t.Context(), nil, func(r *tally.Reader) error { is = r.Current; return nil }); err != nil {
+		if err := c.Views.Tally.Read(t.Context(), nil, func(r *tally.Reader) error { is = r.Current; return nil }); err != nil {
 			t.Fatal(err)
 		}
 		return is

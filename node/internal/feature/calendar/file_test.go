@@ -32,7 +32,7 @@ func TestCalendarFiles(t *testing.T) {
 	if err := b.ImportCalendar(ctx, c, []byte(ansi)); err != nil {
 		t.Fatal(err)
 	}
-	year := b.Policy.Load().Years[2027]
+	year := b.Ledger.Policy.Load().Years[2027]
 	if !strings.Contains(strings.Join(year.Lines(), " "), "元旦") {
 		t.Errorf("%v", year)
 	}

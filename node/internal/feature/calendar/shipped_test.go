@@ -41,9 +41,9 @@ func TestUpgradeBringsNewHolidays(t *testing.T) {
 				fixture.Must(t, b.ImportCalendar(ctx, b.Technician(), []byte(own)))
 			}
 			if c.upgraded {
-				fixture.Must(t, b.ID.SetExtra(map[string]string{"holidays_until": ""}))
+				fixture.Must(t, b.Ledger.ID.SetExtra(map[string]string{"holidays_until": ""}))
 			}
-			fixture.Must(t, b.Added.Jobs.RunNow(ctx, "calendar.extend"))
+			fixture.Must(t, b.Ledger.Added.Jobs.RunNow(ctx, "calendar.extend"))
 			daysOff := map[int]int{}
 			for _, year := range b.Features.Calendar.CalendarYears().Items {
 				daysOff[year.Year] = year.Off

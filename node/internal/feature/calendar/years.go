@@ -109,7 +109,7 @@ func (b *Calendar) storeYear(ctx context.Context, c policy.Caller, y clock.Year)
 	if err != nil {
 		return err
 	}
-	return b.app.Audit.Log(
+	return b.app.Audit.AuditUser(
 		c.User,
 		audit.Entry{Action: "import_calendar", ObjectKind: records.KindCalendar, Object: strconv.Itoa(y.Number()), Result: "ok"},
 	)
@@ -123,7 +123,7 @@ func calendarID(year int) envelope.RecordID {
 
 // checkYearIsOurs refuses to change a year that another box of the county maintains.
 func (b *Calendar) checkYearIsOurs(year int) error {
-	r, err := b.app.Records.Get(calendarID(year))
+	r, err := b.app.Records.Record(calendarID(year))
 	switch {
 	case errors.Is(err, errs.ErrNotFound):
 		return nil

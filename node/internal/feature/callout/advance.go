@@ -190,7 +190,7 @@ func (b *Callouts) takeSignatures(ctx context.Context, r, about *domain.Record) 
 func (b *Callouts) eachResponse(visit func(*domain.Record) error) (failed error) {
 	hits, err := b.app.Records.Scan(records.KeyOf("ko", records.KindIncident), nil, false, math.MaxInt)
 	for _, h := range hits {
-		r, err := b.app.Records.Get(h.ID)
+		r, err := b.app.Records.Record(h.ID)
 		if err == nil && r.State == "active" && r.Import == "" && !r.Erased && !r.Refused {
 			err = visit(r)
 		}

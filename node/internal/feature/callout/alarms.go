@@ -184,7 +184,7 @@ func (b *Callouts) unheardAlarms(tenant string) (map[rank][]*domain.Record, erro
 			return nil, err
 		}
 		for _, hit := range hits {
-			r, err := b.app.Records.Get(hit.ID)
+			r, err := b.app.Records.Record(hit.ID)
 			if err != nil {
 				return nil, err
 			}

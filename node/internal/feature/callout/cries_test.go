@@ -70,7 +70,7 @@ func TestCryComesFirstAndStaysInSight(t *testing.T) {
 	shift := b.StartShift("duty")
 	id := b.NewEvent("grid", "有人落水").ID.String()
 	b.Advance(time.Minute)
-	if err := b.Raise(t.Context(), matter.Alarm{Reason: "manual", Level: 1}); err != nil {
+	if err := b.Matters.RaiseAlarm(t.Context(), matter.Alarm{Reason: "manual", Level: 1}); err != nil {
 		t.Fatal(err)
 	}
 	first := acknowledgeFirst(b)

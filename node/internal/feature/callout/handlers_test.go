@@ -37,7 +37,7 @@ func TestTheUnitThatMustGoGetsOneText(t *testing.T) {
 
 	b.People["security"] = b.Admin(domain.RoleSecurityAdmin)
 	b.Take("security", b.MustRecord(b.People["station"].User), "disable", matter.Input{Note: "已调离"})
-	office := b.MustRecord(b.Policy.Load().ByCode[fixture.Station].Record)
+	office := b.MustRecord(b.Ledger.Policy.Load().ByCode[fixture.Station].Record)
 	b.Take("admin", office, "amend", matter.Input{Fields: object{"phone": "13700000000"}})
 	sendUnit(b, fixture.Station, object{"urgency": "emergency", "restricted": "minor"})
 	if b.Advance(time.Minute); sms.got("13700000000", "特急") != 1 || sms.got("13700000000", "枫源村") != 0 {

@@ -89,10 +89,10 @@ func (b *Callouts) begin(c *route.Call, in CalloutInput) (Callout, error) {
 func (b *Callouts) goOn(c *route.Call, id envelope.RecordID) (Callout, error) {
 	b.deciding.Lock()
 	defer b.deciding.Unlock()
-	r, err := b.app.Records.Get(id)
+	r, err := b.app.Records.Record(id)
 	if err == nil && r.State == "active" {
 		if err = b.advanceOne(c.Context, r); err == nil {
-			r, err = b.app.Records.Get(id)
+			r, err = b.app.Records.Record(id)
 		}
 	}
 	if err != nil {

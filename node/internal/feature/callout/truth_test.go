@@ -68,12 +68,12 @@ func TestAHangingTextHoldsNoCallAndIsNotRepeated(t *testing.T) {
 	defer hanging.Close()
 	b, cadres := township(t, callout.Gateway{SMS: callout.GatewayWay{Address: hanging.URL}, Voice: callout.GatewayWay{Address: calls.url}}, 1)
 	apptest.Call[object](b, "duty", "callOut", "", object{"title": "进水", "reason": "flood", "people": cadres})
-	must(t, b.Settled(t.Context()))
+	must(t, b.Ledger.Sync(t.Context()))
 	ended := make(chan error)
-	go func() { ended <- b.Added.Jobs.RunNow(t.Context(), "callouts.send") }()
+	go func() { ended <- b.Ledger.Added.Jobs.RunNow(t.Context(), "callouts.send") }()
 	<-arrived
 	b.Time.Add(15 * time.Second)
-	if err := b.Added.Jobs.RunNow(t.Context(), "callouts.voice"); err != nil || calls.got() != 1 {
+	if err := b.Ledger.Added.Jobs.RunNow(t.Context(), "callouts.voice"); err != nil || calls.got() != 1 {
 		t.Errorf("%d calls, %v", calls.got(), err)
 	}
 	b.Time.Add(time.Minute)
@@ -106,7 +106,8 @@ func TestAnEarlierReleaseOnlyHandedOver(t *testing.T) {
 	made := apptest.Call[callout.Callout](b, "duty", "callOut", "", object{"title": "进水", "reason": "flood", "people": cadres})
 	id, err := envelope.ParseRecordID(made.ID)
 	must(t, err)
-	_, err = b.Step(t.Context(), b.BoxCaller(), id, "call", "", matter.Input{Inputs: object{"who": cadres[0], "way": "sms", "failed": false}})
+	_, err = b.Step(t.Context(), b.Ledger.OwnCaller(), id, "call", "",
+		matter.Input{Inputs: object{"who": cadres[0], "way": "sms", "failed": false}})
 	must(t, err)
 	if b.Advance(time.Minute); texts.got() != 0 || newest(b).People[0].Messages[0].State != "handed_over" {
 		t.Errorf("%d messages, %+v", texts.got(), newest(b))
@@ -148,7 +149,7 @@ func TestUnheardAlarmsLeaveAReserve(t *testing.T) {
 		t.Helper()
 		b.Time.Add(time.Second)
 		alarm := matter.Alarm{Reason: reason, Level: 1, Round: b.Time.Millis()}
-		must(t, b.Raise(t.Context(), alarm))
+		must(t, b.Matters.RaiseAlarm(t.Context(), alarm))
 		for range steps {
 			b.Advance(each)
 		}
@@ -202,7 +203,7 @@ func TestRepliesKeepARestrictionAndRingForDanger(t *testing.T) {
 	for range 2 {
 		alarm := acknowledgeFirst(b)
 		event := recordOf(b, alarm.Record)
-		values, err := b.PlainValues(event, "content", "reporter_phone")
+		values, err := b.Lookup.PlainValues(event, "content", "reporter_phone")
 		secret := values["reporter_phone"] == "13900000000"
 		if err != nil || values["content"] != "救命，水进屋了" || event.Has("restricted") != secret || (alarm.Matter == values["content"]) == secret {
 			t.Errorf("%q rings for %v: %v", alarm.Matter, values, err)
@@ -220,7 +221,7 @@ func TestAlarmFirstCallsSomebodyWhoIsPresent(t *testing.T) {
 	from, to := fixture.Hire(t, b.Box, away).User.String(), fixture.Hire(t, b.Box, present).User.String()
 	lastDay := time.UnixMilli(b.Time.Millis()).AddDate(0, 0, 3).Format(time.DateOnly)
 	apptest.Call[any](b, "leader", "handOver", "", object{"from": from, "to": to, "last_day": lastDay})
-	must(t, b.Raise(t.Context(), matter.Alarm{Reason: records.ReasonDanger, Level: 1}))
+	must(t, b.Matters.RaiseAlarm(t.Context(), matter.Alarm{Reason: records.ReasonDanger, Level: 1}))
 	if b.Advance(3 * time.Minute); calls.got(present.Phone) != 1 || calls.got(away.Phone) != 0 {
 		t.Errorf("%d calls to the officer, %d to the absent leader", calls.got(present.Phone), calls.got(away.Phone))
 	}

@@ -172,7 +172,7 @@ func (b *Cases) refuseNames(texts map[string]string, wrong *errs.InputError) {
 	if err != nil {
 		return // written from memory
 	}
-	r, err := b.app.Records.Get(id)
+	r, err := b.app.Records.Record(id)
 	if err != nil {
 		return // nothing of it is known here any more
 	}

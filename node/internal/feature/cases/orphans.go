@@ -41,13 +41,13 @@ func (b *Cases) orphans(c *route.Call, _ route.None) (OrphanList, error) {
 	if _, _, known := p.Kind(kindExample); !known {
 		return out, nil
 	}
-	rows := b.app.Records.Merge(false, records.KeyOf("s", p.HomeOf(c.Caller, b.app.Node.Organisation()), kindExample, stateIssued))
+	rows := b.app.Records.MergeIndexes(false, records.KeyOf("s", p.HomeOf(c.Caller, b.app.Node.Organisation()), kindExample, stateIssued))
 	for {
 		hit, more, err := rows.Next()
 		if err = cmp.Or(err, c.Context.Err()); err != nil || !more {
 			return out, err
 		}
-		r, err := b.app.Records.Get(hit.ID)
+		r, err := b.app.Records.Record(hit.ID)
 		if err != nil {
 			return out, err
 		}
@@ -97,7 +97,7 @@ func (b *Cases) originalOf(r *domain.Record) (restricted, erased bool, err error
 	if len(excerpts) == 0 {
 		return false, false, err
 	}
-	original, err := b.app.Records.Get(excerpts[0].From)
+	original, err := b.app.Records.Record(excerpts[0].From)
 	if errors.Is(err, errs.ErrNotFound) {
 		return false, false, nil
 	}

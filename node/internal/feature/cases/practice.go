@@ -69,7 +69,7 @@ func (b *Cases) practice(c *route.Call, _ route.None) (out Practice, err error) 
 
 // count reads the ended cases of a tenant, those changed last first.
 func (b *Cases) count(ctx context.Context, p *policy.Policy, of *PracticeOf, typ string, since int64) error {
-	rows := b.app.Records.Merge(false, records.KeyOf("c", of.Code, kindMediation))
+	rows := b.app.Records.MergeIndexes(false, records.KeyOf("c", of.Code, kindMediation))
 	for hit, more, err := rows.Next(); more || err != nil; hit, more, err = rows.Next() {
 		if err != nil {
 			return err
@@ -77,7 +77,7 @@ func (b *Cases) count(ctx context.Context, p *policy.Policy, of *PracticeOf, typ
 		if ctx.Err() != nil {
 			return ctx.Err()
 		}
-		r, err := b.app.Records.Get(hit.ID)
+		r, err := b.app.Records.Record(hit.ID)
 		if err != nil {
 			return err
 		}

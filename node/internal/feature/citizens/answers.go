@@ -129,7 +129,7 @@ func (b *Citizens) untold(tenant string) (ids []envelope.RecordID, answers []wir
 	}
 	b.mu.Unlock()
 	for _, id := range waiting {
-		r, err := b.app.Records.Get(id)
+		r, err := b.app.Records.Record(id)
 		if err != nil && !errors.Is(err, errs.ErrNotFound) {
 			return ids, answers, err
 		}

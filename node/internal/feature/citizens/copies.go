@@ -170,7 +170,7 @@ func (b *Citizens) subjectOf(notice *domain.Record) (about *domain.Record, withh
 	if relation != records.RelationPublic && relation != records.RelationWarning {
 		return nil, false, nil
 	}
-	if about, err = b.app.Records.Get(id); errors.Is(err, errs.ErrNotFound) {
+	if about, err = b.app.Records.Record(id); errors.Is(err, errs.ErrNotFound) {
 		return nil, false, nil
 	} else if err != nil {
 		return nil, false, err

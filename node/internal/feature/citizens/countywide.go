@@ -41,7 +41,7 @@ func (b *Citizens) countyWindow() countywide.Definition {
 			return json.Marshal(sharedWindow{at.address, at.public, at.key})
 		},
 		HasOwn: func(tenant string) (bool, error) { // One that was ended on purpose counts too.
-			_, err := b.app.Records.Get(windowID(tenant))
+			_, err := b.app.Records.Record(windowID(tenant))
 			if errors.Is(err, errs.ErrNotFound) {
 				return false, nil
 			}

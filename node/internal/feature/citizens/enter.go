@@ -51,7 +51,7 @@ func (b *Citizens) enter(ctx context.Context, a *arrival) error {
 			return nil // no box wrote that
 		}
 	}
-	switch apart, err := b.app.Records.Get(intake.AdditionID(a.key("more"))); {
+	switch apart, err := b.app.Records.Record(intake.AdditionID(a.key("more"))); {
 	case err == nil: // It came before, and was kept apart.
 		return b.attach(ctx, apart.ID, a)
 	case !errors.Is(err, errs.ErrNotFound):
@@ -160,11 +160,11 @@ func (b *Citizens) join(ctx context.Context, id envelope.RecordID, a *arrival) e
 	if err != nil {
 		return err
 	}
-	parent, err := b.app.Records.Get(into)
+	parent, err := b.app.Records.Record(into)
 	if err != nil {
 		return err
 	}
-	r, err := b.app.Records.Get(id)
+	r, err := b.app.Records.Record(id)
 	if err != nil {
 		return err
 	}
@@ -203,7 +203,7 @@ func (b *Citizens) opinion(ctx context.Context, caller policy.Caller, r *domain.
 // subject returns the record that a message is about. The portal only says which that is; the record itself knows the
 // receipt's number. It returns nil if the record was erased or no box could have offered the message's form.
 func (b *Citizens) subject(id envelope.RecordID, a *arrival) (*domain.Record, error) {
-	r, err := b.app.Records.Get(id)
+	r, err := b.app.Records.Record(id)
 	if errors.Is(err, errs.ErrNotFound) || err == nil && r.Refused {
 		return nil, errNotYet
 	}
@@ -289,7 +289,7 @@ func (b *Citizens) checkLateReceipt(r *domain.Record, a *arrival) error {
 func (b *Citizens) keepFromReplaced(ctx context.Context, box policy.Caller, subject envelope.RecordID, a *arrival) error {
 	addition := b.additionOf(a)
 	addition.Fields = map[string]any{domain.FieldTitle: "有人用已作废的凭证留言", "source": "public", fieldFollowed: false}
-	r, err := b.app.Records.Get(subject)
+	r, err := b.app.Records.Record(subject)
 	if err != nil {
 		return err
 	}
@@ -325,7 +325,7 @@ func unlessLate(err error) error {
 }
 
 func (b *Citizens) report(ctx context.Context, caller policy.Caller, id envelope.RecordID, a *arrival) error {
-	if _, err := b.app.Records.Get(id); !errors.Is(err, errs.ErrNotFound) {
+	if _, err := b.app.Records.Record(id); !errors.Is(err, errs.ErrNotFound) {
 		return err
 	}
 	open := map[string]any{domain.InStart: a.at} // the citizen waits since then

@@ -227,7 +227,7 @@ func (b *Citizens) recognise(a *arrival) (known bool, err error) {
 	if a.Act == wire.ActReport {
 		id = wire.RecordID(a.window, a.Number)
 	}
-	if _, err = b.app.Records.Get(id); errors.Is(err, errs.ErrNotFound) {
+	if _, err = b.app.Records.Record(id); errors.Is(err, errs.ErrNotFound) {
 		return false, nil
 	}
 	return true, err

@@ -88,7 +88,7 @@ func (b *Citizens) compare(c *chain, released *wire.Released) error {
 	for _, report := range released.Reports {
 		id, err := envelope.ParseRecordID(report.Matter)
 		if err == nil {
-			_, err = b.app.Records.Get(id)
+			_, err = b.app.Records.Record(id)
 		}
 		if errors.Is(err, errs.ErrNotFound) {
 			missing[report.Seq] = id
@@ -123,7 +123,7 @@ func (b *Citizens) missingReports(tenant string) (missing ranges, compared bool,
 		if dismissed.contain(seq) {
 			continue
 		}
-		if _, err := b.app.Records.Get(id); errors.Is(err, errs.ErrNotFound) {
+		if _, err := b.app.Records.Record(id); errors.Is(err, errs.ErrNotFound) {
 			missing = append(missing, [2]uint64{seq, seq})
 		} else if err != nil {
 			return nil, false, err

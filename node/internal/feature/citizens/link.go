@@ -24,7 +24,7 @@ func (b *Citizens) receiptHolder(r *domain.Record) (*domain.Record, error) {
 		if relation != records.RelationSplitFrom && relation != records.RelationConvertedFrom || slices.Contains(seen, id) {
 			break
 		}
-		origin, err := b.app.Records.Get(id)
+		origin, err := b.app.Records.Record(id)
 		if errors.Is(err, errs.ErrNotFound) {
 			break
 		}
@@ -77,7 +77,7 @@ func (b *Citizens) splitOff(r *domain.Record) ([]*domain.Record, error) {
 // partsOnReceipt returns the matters that were split from a call and share its receipt, also those that were merged back into it.
 func (b *Citizens) partsOnReceipt(r *domain.Record) (parts []*domain.Record, err error) {
 	for _, id := range records.Parts(r) {
-		part, err := b.app.Records.Get(id)
+		part, err := b.app.Records.Record(id)
 		if errors.Is(err, errs.ErrNotFound) {
 			continue
 		}

@@ -56,7 +56,7 @@ func newLinkedTown(t *testing.T) *linkedTown {
 	now := func() time.Time { return time.Now().Add(time.Duration(w.ahead.Load())) }
 	running.Go(func() { report(window.ServeWithClock(t.Context(), o, now)) })
 	w.must(w.Features.Citizens.ConnectWindow(t.Context(), w.Technician(), invitation.String()))
-	running.Go(func() { report(w.Added.Jobs.RunNow(t.Context(), "portal.fetch")) })
+	running.Go(func() { report(w.Ledger.Added.Jobs.RunNow(t.Context(), "portal.fetch")) })
 	gateway := httptest.NewServer(http.HandlerFunc(func(_ http.ResponseWriter, r *http.Request) {
 		text, err := io.ReadAll(r.Body)
 		report(err)
@@ -86,9 +86,9 @@ func (w *linkedTown) await(what string, holds func() bool) {
 func (w *linkedTown) pass(d time.Duration) (texts []string) {
 	w.T.Helper()
 	w.Time.Add(d)
-	w.must(w.Added.Jobs.Source.Flush(w.T.Context()))
+	w.must(w.Ledger.Added.Jobs.Source.Flush(w.T.Context()))
 	for _, job := range []string{"portal.publish", "portal.receipts", "portal.questions"} {
-		w.must(w.Added.Jobs.RunNow(w.T.Context(), job))
+		w.must(w.Ledger.Added.Jobs.RunNow(w.T.Context(), job))
 	}
 	for len(w.texts) > 0 {
 		texts = append(texts, <-w.texts)

@@ -15,7 +15,7 @@ import (
 func (w *linkedTown) notified(n int) []string {
 	w.T.Helper()
 	w.pass(time.Minute)
-	w.must(w.Added.Jobs.RunNow(w.T.Context(), "portal.notify"))
+	w.must(w.Ledger.Added.Jobs.RunNow(w.T.Context(), "portal.notify"))
 	texts := w.pass(0)
 	if len(texts) != n {
 		w.T.Fatalf("want %d messages, got %q", n, texts)

@@ -200,7 +200,7 @@ func (b *Citizens) eachAsking(tenant string, visit func(*domain.Record) error) e
 		if err != nil {
 			return err
 		}
-		r, err := b.app.Records.Get(id)
+		r, err := b.app.Records.Record(id)
 		if err == nil && b.now().Sub(time.UnixMilli(r.ChangedAt)) <= questionLife {
 			err = visit(r)
 		}

@@ -113,7 +113,7 @@ func (b *Citizens) fixed(ctx context.Context, box policy.Caller, site *domain.Re
 	if err != nil {
 		return nil, nil
 	}
-	hazard, err := b.app.Records.Get(id)
+	hazard, err := b.app.Records.Record(id)
 	if errors.Is(err, errs.ErrNotFound) {
 		return nil, errNotYet
 	}

@@ -38,7 +38,7 @@ func windowID(tenant string) envelope.RecordID {
 }
 
 func (b *Citizens) pairingOf(tenant string) (at pairing, ok bool, err error) {
-	r, err := b.app.Records.Get(windowID(tenant))
+	r, err := b.app.Records.Record(windowID(tenant))
 	if errors.Is(err, errs.ErrNotFound) || err == nil && r.State != stateActive {
 		return at, false, nil
 	}
@@ -120,7 +120,7 @@ func (b *Citizens) ConnectWindow(ctx context.Context, c policy.Caller, invitatio
 func (b *Citizens) keep(ctx context.Context, c policy.Caller, at pairing) error {
 	in := matter.Input{Fields: map[string]any{"address": at.address, "public": at.public, "key": at.key}}
 	id := windowID(b.app.Node.Organisation())
-	_, err := b.app.Records.Get(id)
+	_, err := b.app.Records.Record(id)
 	switch {
 	case errors.Is(err, errs.ErrNotFound):
 		_, err = b.app.Commands.CreateWith(ctx, c, id, kindWindow, "", in, nil)

@@ -49,7 +49,7 @@ func TestReceiptSaysWhatAReviewDecided(t *testing.T) {
 		r, receipt := w.petition()
 		w.step(r, "reply", values{"decision": "refuse", "reply": "没有少发", "basis": "土地管理法", "replied_on": w.today()})
 		w.step(r, "request_review", nil)
-		_, err := w.Step(t.Context(), w.BoxCaller(), r.ID, "review_came", "",
+		_, err := w.Step(t.Context(), w.Ledger.OwnCaller(), r.ID, "review_came", "",
 			matter.Input{Fields: values{"review_organ": "诸暨市人民政府", "review_decision": decision, "review_text": "台账有出入"}})
 		w.must(err)
 		page := receipt()

@@ -14,7 +14,7 @@ func TestPromisesStayAndOnlyAnAnswerKeepsTheFirst(t *testing.T) {
 	b := apptest.New(t)
 	r := b.MustCreate("duty", "event", "", map[string]any{"title": "路灯不亮", "type": "01", "source": "phone", "urgency": "normal"})
 	receipt := matter.Input{Fields: map[string]any{"followed": true, "receipt": "- 000000000000 AAAA"}}
-	if _, err := b.Step(t.Context(), b.BoxCaller(), r.ID, "give_receipt", "", receipt); err != nil {
+	if _, err := b.Step(t.Context(), b.Ledger.OwnCaller(), r.ID, "give_receipt", "", receipt); err != nil {
 		t.Fatal(err)
 	}
 	promises := func() (answer, done api.Promise) {

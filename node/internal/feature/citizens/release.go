@@ -133,7 +133,7 @@ func (b *Citizens) enterBody(
 		}
 	}
 	for _, id := range ids {
-		if _, err := b.app.Records.Get(id); err == nil {
+		if _, err := b.app.Records.Record(id); err == nil {
 			e.Records = append(e.Records, id.String())
 		} else if !errors.Is(err, errs.ErrNotFound) {
 			return e, false, err
@@ -207,7 +207,7 @@ func (b *Citizens) recordsOf(m *keptMessage) (made []*domain.Record, err error) 
 		if err != nil {
 			return nil, err
 		}
-		r, err := b.app.Records.Get(id)
+		r, err := b.app.Records.Record(id)
 		if err != nil {
 			return nil, err
 		}

@@ -67,7 +67,7 @@ func (b *Citizens) routes() []route.Route {
 			Summary: "The codes that lead there, one for each village"}, b.codes),
 		route.New(route.Route{Right: looks, Method: http.MethodPut, Path: "/window/stick", ID: "readWindowStick", Repeat: route.Harmless,
 			Accepts: mediaStick, Limit: mostOnStick, Summary: "Enter what people sent, from a stick"}, b.readStick),
-		b.app.Audit.Export("window_stick",
+		b.app.Audit.Audited("window_stick",
 			route.New(route.Route{Right: looks, Method: http.MethodGet, Path: "/window/stick", ID: "writeWindowStick", Answers: mediaStick,
 				Summary: "What the window shall know, to be taken there on a stick"}, b.writeStick)),
 		route.New(route.Route{Right: route.Matters, Method: http.MethodPost, Path: "/records/:id/receipt", ID: "giveReceipt",

@@ -134,13 +134,13 @@ func (b *Citizens) covenantShownSince(r *domain.Record) (at int64) {
 func (b *Citizens) published(p *policy.Policy, tenant, kind string, since func(*domain.Record) int64) ([]wire.News, error) {
 	out, subjects := []wire.News{}, map[string]warningSubject{}
 	defer func() { keepNewestWarning(out, subjects) }()
-	rows := b.app.Records.Merge(false, records.KeyOf("c", tenant, kind)) // what changed last comes first
+	rows := b.app.Records.MergeIndexes(false, records.KeyOf("c", tenant, kind)) // what changed last comes first
 	for len(out) < mostNews {
 		hit, more, err := rows.Next()
 		if err != nil || !more {
 			return out, err
 		}
-		r, err := b.app.Records.Get(hit.ID)
+		r, err := b.app.Records.Record(hit.ID)
 		if err != nil {
 			return out, err
 		}
@@ -193,7 +193,7 @@ func (b *Citizens) answerable(p *policy.Policy, r *domain.Record, n *wire.News) 
 		if l.Relation != relationPublic {
 			continue
 		}
-		about, err := b.app.Records.Get(l.Record)
+		about, err := b.app.Records.Record(l.Record)
 		if errors.Is(err, errs.ErrNotFound) {
 			continue
 		}

@@ -29,13 +29,13 @@ const (
 
 // addressed are the notices for an enterprise, the newest first.
 func (b *Citizens) addressed(site *domain.Record) (out []*domain.Record, err error) {
-	rows := b.app.Records.Merge(false, records.KeyOf("c", site.Custodian, kindNotice))
+	rows := b.app.Records.MergeIndexes(false, records.KeyOf("c", site.Custodian, kindNotice))
 	for len(out) < mostNotices {
 		hit, more, err := rows.Next()
 		if err != nil || !more {
 			return out, err
 		}
-		r, err := b.app.Records.Get(hit.ID)
+		r, err := b.app.Records.Record(hit.ID)
 		if err != nil {
 			return out, err
 		}
@@ -106,7 +106,7 @@ func (b *Citizens) siteRead(ctx context.Context, caller policy.Caller, site *dom
 	if err != nil {
 		return err
 	}
-	notice, err := b.app.Records.Get(id)
+	notice, err := b.app.Records.Record(id)
 	if errors.Is(err, errs.ErrNotFound) {
 		return errNotYet
 	}

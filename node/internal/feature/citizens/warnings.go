@@ -34,7 +34,7 @@ func (b *Citizens) markWarning(n *wire.News, notice, event *domain.Record, subje
 		return err
 	}
 	for err == nil && event != nil && event.Merged() {
-		event, err = b.app.Records.Get(event.Parent)
+		event, err = b.app.Records.Record(event.Parent)
 	}
 	if err != nil || strings.Contains(n.Title, "解除") {
 		return err

@@ -45,7 +45,7 @@ func dispatch(b *apptest.Box, r *domain.Record) *domain.Record {
 
 func audited(b *apptest.Box, who string, r *domain.Record) []audit.Entry {
 	b.T.Helper()
-	log, err := b.Storage.Audit.Read(audit.Filter{Actor: b.People[who].User.String(), Object: r.ID.String()})
+	log, err := b.Ledger.Storage.Audit.Read(audit.Filter{Actor: b.People[who].User.String(), Object: r.ID.String()})
 	if err != nil {
 		b.T.Fatal(err)
 	}
@@ -79,7 +79,7 @@ func TestAReporterFromOutsideWaitsForTheDesk(t *testing.T) {
 	b := apptest.New(t)
 	register(b, nil) // an earlier matter of the same number
 	b.Time.Add(time.Second)
-	r, err := b.TakeIn(b.BoxCaller(),
+	r, err := b.TakeIn(b.Ledger.OwnCaller(),
 		map[string]any{"title": "路灯不亮", "type": "01", "content": "我是赵建国", "reporter_name": "赵建国", "reporter_phone": callerPhone})
 	if err != nil {
 		t.Fatal(err)
@@ -147,7 +147,7 @@ func TestAnInquiryKnowsEachVersionThatSomebodySaw(t *testing.T) {
 	b.Start()
 	b.Time.Add(time.Minute)
 	open(b, "leader", r)
-	openings, err := b.Openings(t.Context(), began, b.Time.Millis()+1)
+	openings, err := b.Views.Openings(t.Context(), began, b.Time.Millis()+1)
 	seen := openings[r.ID.String()]
 	if err != nil || len(openings) != 1 || len(seen) != 2 || seen[0].Newest != first || seen[1].Newest != r.ChangedAt {
 		t.Errorf("%+v, %v", openings, err)
@@ -197,7 +197,7 @@ func TestTelephonesAndEarlierMattersOfTheCaller(t *testing.T) {
 	t.Parallel()
 	b := apptest.New(t)
 	for code, phone := range map[string]string{fixture.Station: "0575-87020005", fixture.Village: "0575-87020026"} {
-		unit, in := b.Policy.Load().ByCode[code].Record, matter.Input{Fields: map[string]any{"phone": phone}}
+		unit, in := b.Ledger.Policy.Load().ByCode[code].Record, matter.Input{Fields: map[string]any{"phone": phone}}
 		if _, err := b.Step(context.Background(), b.Technician(), unit, "amend", "", in); err != nil {
 			t.Fatal(err)
 		}

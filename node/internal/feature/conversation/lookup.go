@@ -72,7 +72,7 @@ func (b *conversations) eachMentioning(target string, visit func(*domain.Record)
 		return err
 	}
 	for _, row := range rows {
-		r, err := b.app.Records.Get(envelope.RecordID(row.Key[len(prefix):]))
+		r, err := b.app.Records.Record(envelope.RecordID(row.Key[len(prefix):]))
 		if err == nil {
 			err = visit(r)
 		}

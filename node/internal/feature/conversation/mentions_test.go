@@ -28,9 +28,9 @@ func write(b *apptest.Box, who string, r *domain.Record, mentions ...string) con
 // mentioned counts the rows that mentions add to a person's inbox.
 func mentioned(b *apptest.Box, who string) int {
 	b.T.Helper()
-	sources := b.ViewHooks.Inbox
+	sources := b.Views.ViewHooks.Inbox
 	source := sources[slices.IndexFunc(sources, func(s view.InboxSource) bool { return s.ID == "mentions" })]
-	rows, err := source.Read(context.Background(), b.Viewer(b.People[who]))
+	rows, err := source.Read(context.Background(), b.Views.For(b.People[who]))
 	if err != nil {
 		b.T.Fatal(err)
 	}
@@ -118,11 +118,11 @@ func TestStoredSampleOfReadings(t *testing.T) {
 		"mentions_read\x00" + fixture.Fengqiao + "\x00" + key: "1",
 		"sightings\x00" + fixture.Fengqiao + "\x0020260302/x": `{"at":1772413200000,"user":"` + leader + `","record":"x","newest":7}`,
 	} {
-		if err := b.Local.Put("facts", []byte(key), []byte(value), time.Time{}); err != nil {
+		if err := b.Ledger.Local.Put("facts", []byte(key), []byte(value), time.Time{}); err != nil {
 			t.Fatal(err)
 		}
 	}
-	openings, err := b.Openings(t.Context(), 1772413200000, 1772413200001)
+	openings, err := b.Views.Openings(t.Context(), 1772413200000, 1772413200001)
 	if mentioned(b, "leader") != 0 || err != nil || len(openings["x"]) != 1 || openings["x"][0].Newest != 7 {
 		t.Errorf("%+v, %v", openings, err)
 	}

@@ -87,7 +87,7 @@ func (b *conversations) post(c *route.Call, id envelope.RecordID, in NewMessage)
 	}
 	// The consumer would list it too, but only after the writer has been told that it arrived. The message is stored, so
 	// a failure here must not make the writer send it again.
-	if r, err = b.app.Records.Get(id); err == nil {
+	if r, err = b.app.Records.Record(id); err == nil {
 		err = b.listMentions(c.Context, r)
 	}
 	if err != nil {

@@ -47,7 +47,7 @@ func send(b *apptest.Box, r *domain.Record) *domain.Record {
 
 func ticket(b *apptest.Box, more values) *domain.Record {
 	b.T.Helper()
-	r, err := b.TakeIn(b.BoxCallerFor(fixture.Fengqiao), quarrel(more))
+	r, err := b.TakeIn(b.Ledger.SystemCaller(fixture.Fengqiao), quarrel(more))
 	if err != nil {
 		b.T.Fatal(err)
 	}

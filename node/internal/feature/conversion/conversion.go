@@ -78,7 +78,7 @@ func (s *service) eachSource(r *domain.Record, visit func(*domain.Record) error)
 
 // eachAlongside visits the sources that stayed at work beside a successor. They have no index of their own.
 func (s *service) eachAlongside(id envelope.RecordID, visit func(*domain.Record) error) (failed error) {
-	successor, err := s.app.Records.Get(id)
+	successor, err := s.app.Records.Record(id)
 	if err != nil {
 		return ignoreMissing(err)
 	}
@@ -87,7 +87,7 @@ func (s *service) eachAlongside(id envelope.RecordID, visit func(*domain.Record)
 		sources = append(sources, origin)
 	}
 	for _, sourceID := range sources {
-		source, err := s.app.Records.Get(sourceID)
+		source, err := s.app.Records.Record(sourceID)
 		if err != nil {
 			failed = errors.Join(failed, ignoreMissing(err))
 		} else if other, _ := records.Alongside(source); other == id {
@@ -135,9 +135,9 @@ func isCasework(def *domain.Definition) bool {
 // successorOf returns the matter that people work on in place of a source, with its kind.
 func (s *service) successorOf(source *domain.Record) (*domain.Record, *domain.Definition, error) {
 	id, _ := records.AnySuccessor(source)
-	r, err := s.app.Records.Get(id)
+	r, err := s.app.Records.Record(id)
 	for err == nil && r.Merged() {
-		r, err = s.app.Records.Get(r.Parent)
+		r, err = s.app.Records.Record(r.Parent)
 	}
 	if err != nil {
 		return nil, nil, err

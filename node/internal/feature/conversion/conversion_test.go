@@ -48,7 +48,7 @@ func convert(b *apptest.Box, who string, r *domain.Record, step string) (source,
 
 func expectValues(b *apptest.Box, r *domain.Record, want map[string]any) {
 	b.T.Helper()
-	got, err := b.PlainValues(b.MustRecord(r.ID), slices.Collect(maps.Keys(want))...)
+	got, err := b.Lookup.PlainValues(b.MustRecord(r.ID), slices.Collect(maps.Keys(want))...)
 	if err != nil {
 		b.T.Fatal(err)
 	}
@@ -229,7 +229,7 @@ func TestAConversionProtectsWhatItsSourceProtects(t *testing.T) {
 	_, mediation := convert(b, "duty", call(b, map[string]any{"restricted": "domestic_violence"}), "to_mediation")
 	expectValues(b, mediation, map[string]any{"restricted": "domestic_violence"})
 
-	ticket, err := b.TakeIn(b.BoxCallerFor(fixture.Fengqiao), quarrel(nil))
+	ticket, err := b.TakeIn(b.Ledger.SystemCaller(fixture.Fengqiao), quarrel(nil))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -298,7 +298,7 @@ func TestTheOtherHalfIsNamedWhenOneIsErased(t *testing.T) {
 	source, mediation := convert(b, "duty", call(b, nil), "to_mediation")
 	withdraw(b, mediation)
 	expectState(b, source, "closed")
-	outside, err := b.CopiesOutside(b.EraseNow(b.MustRecord(source.ID)))
+	outside, err := b.Matters.CopiesOutside(b.EraseNow(b.MustRecord(source.ID)))
 	if err != nil || len(outside) != 1 || !strings.Contains(outside[0].ZH, "调解案件") {
 		t.Errorf("after the event's erasure the box says %v, %v", outside, err)
 	}

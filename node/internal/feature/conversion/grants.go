@@ -50,5 +50,5 @@ func (s *service) grant(ctx context.Context, r *domain.Record, tenant string, si
 	}) {
 		return nil
 	}
-	return s.app.Commands.Tx(ctx, func(t *matter.Turn) error { return t.GrantContent(r, tenant) })
+	return s.app.Commands.Transact(ctx, func(t *matter.Turn) error { return t.GrantContent(r, tenant) })
 }

@@ -21,7 +21,7 @@ func (s *service) chooseJoin(id envelope.RecordID, step string, in matter.Input)
 	if step != string(domain.MergeInto) {
 		return step
 	}
-	r, err := s.app.Records.Get(id)
+	r, err := s.app.Records.Record(id)
 	if err != nil {
 		return step // The merge reports the error.
 	}
@@ -36,7 +36,7 @@ func (s *service) chooseJoin(id envelope.RecordID, step string, in matter.Input)
 // named finds a record by its id or its whole number.
 func (s *service) named(text string) (*domain.Record, error) {
 	if id, err := envelope.ParseRecordID(text); err == nil {
-		return s.app.Records.Get(id)
+		return s.app.Records.Record(id)
 	}
 	for _, number := range fold.NumberSpellings(text) {
 		hits, err := s.app.Records.Scan(records.KeyOf("n", records.FoldNumber(number)), nil, false, 1)
@@ -44,7 +44,7 @@ func (s *service) named(text string) (*domain.Record, error) {
 			return nil, err
 		}
 		if len(hits) > 0 {
-			return s.app.Records.Get(hits[0].ID)
+			return s.app.Records.Record(hits[0].ID)
 		}
 	}
 	return nil, errs.ErrNotFound

@@ -162,7 +162,7 @@ func shorten(text string, most int) string {
 // which come later, such as a photo from a phone that had no signal.
 func (s *service) copyFiles(ctx context.Context, def *domain.Definition, source, successor *domain.Record) error {
 	id, _ := records.AnySuccessor(source)
-	opened, err := s.app.Records.Get(id)
+	opened, err := s.app.Records.Record(id)
 	if err != nil {
 		return err
 	}

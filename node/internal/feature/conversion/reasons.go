@@ -53,7 +53,7 @@ func (s *service) tellPetition(ctx context.Context, r *domain.Record) error {
 	if _, returned := records.Returned(r); !returned || r.Erased || relation != records.RelationConvertedFrom {
 		return nil
 	}
-	petition, err := s.app.Records.Get(id)
+	petition, err := s.app.Records.Record(id)
 	if err != nil || petition.Definition.ID != records.KindPetition || petition.Erased || petition.Refused ||
 		!s.app.Node.HoldsSeat(petition.Custodian) || slices.Contains(records.Tied(petition, records.MarkHasOutcome), r.ID) {
 		return ignoreMissing(err)

@@ -41,7 +41,7 @@ func (s *service) takeBackAlongside(c policy.Caller, r *domain.Record, in matter
 // release drafts the notes that tell a successor that its source was taken back, and the matter that it was merged into.
 func (s *service) release(d *matter.Draft, source *domain.Record) (drafts []*matter.Draft, err error) {
 	for id, _ := records.AnySuccessor(source); !id.IsZero(); {
-		successor, err := s.app.Records.Get(id)
+		successor, err := s.app.Records.Record(id)
 		if err != nil {
 			return drafts, ignoreMissing(err)
 		}
@@ -139,9 +139,9 @@ func (s *service) retire(ctx context.Context, r *domain.Record) error {
 	if err := s.eachSource(r, func(*domain.Record) error { needed = true; return nil }); err != nil || needed {
 		return err
 	}
-	into, err := s.app.Records.Get(source)
+	into, err := s.app.Records.Record(source)
 	if err != nil || !s.canTakeIn(into, r) {
 		return ignoreMissing(err) // Its handlers have the note, and end it themselves.
 	}
-	return s.app.Commands.Tx(ctx, func(t *matter.Turn) error { return t.Retire(r.ID, source) })
+	return s.app.Commands.Transact(ctx, func(t *matter.Turn) error { return t.Retire(r.ID, source) })
 }

@@ -214,7 +214,7 @@ func (b *Duty) ChangesSince(c policy.Caller, id envelope.RecordID, since string)
 // ViewAfter shows a record after one's own step. Who loses sight by the
 // step (dispatching it away, acknowledging) still learns its new state.
 func (b *Duty) ViewAfter(c policy.Caller, id envelope.RecordID) (api.Record, error) {
-	out, err := b.app.Views.Record(c, id)
+	out, err := b.app.Views.Page(c, id)
 	if !errors.Is(err, errs.ErrNotFound) {
 		return out, err
 	}

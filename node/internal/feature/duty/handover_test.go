@@ -31,10 +31,10 @@ func TestHandoverIsMeasuredAndSignedByAnother(t *testing.T) {
 	if shift.State == "planned" {
 		shift = b.Take("duty", shift, "go_on", matter.Input{})
 	}
-	if err := b.Raise(ctx, matter.Alarm{Reason: "drill", Level: 2, Round: 1}); err != nil {
+	if err := b.Matters.RaiseAlarm(ctx, matter.Alarm{Reason: "drill", Level: 2, Round: 1}); err != nil {
 		t.Fatal(err)
 	}
-	if err := b.Settled(ctx); err != nil {
+	if err := b.Ledger.Sync(ctx); err != nil {
 		t.Fatal(err)
 	}
 	over := matter.Input{Fields: map[string]any{"open_items": int64(0), "open_alarms": int64(0), "equipment_ok": true, "summary": "无"}}
@@ -45,12 +45,12 @@ func TestHandoverIsMeasuredAndSignedByAnother(t *testing.T) {
 	if err != nil || len(list.Items) != 1 {
 		t.Fatal(list, err)
 	}
-	alarmRecord, err := b.Record(matter.Alarm{Reason: "drill", Round: 1}.ID())
+	alarmRecord, err := b.Ledger.Record(matter.Alarm{Reason: "drill", Round: 1}.ID())
 	if err != nil {
 		t.Fatal(err)
 	}
 	b.Take("duty", alarmRecord, "acknowledge", matter.Input{})
-	if err := b.Settled(ctx); err != nil {
+	if err := b.Ledger.Sync(ctx); err != nil {
 		t.Fatal(err)
 	}
 	urgent, err := b.Create(
@@ -91,11 +91,11 @@ func TestHandoverIsMeasuredAndSignedByAnother(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if err := b.Settled(ctx); err != nil { // the roster was planned before
+	if err := b.Ledger.Sync(ctx); err != nil { // the roster was planned before
 		t.Fatal(err)
 	}
 	b.Take("leader", shift, "take_over", matter.Input{Inputs: map[string]any{"equipment_ok": true, "items": []string{urgent.ID.String()}}})
-	if err := b.Settled(ctx); err != nil {
+	if err := b.Ledger.Sync(ctx); err != nil {
 		t.Fatal(err)
 	}
 	on, err := b.Duty(b.People["duty"])

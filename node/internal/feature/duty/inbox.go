@@ -95,7 +95,7 @@ func (b *Duty) summary(c *route.Call, _ route.None) (out ShiftSummary, err error
 	if err != nil {
 		return out, err
 	}
-	shift, err := b.app.Records.Get(id)
+	shift, err := b.app.Records.Record(id)
 	if err != nil || !v.view.Policy.Runs(c.Caller, shift.Custodian) {
 		return out, err
 	}

@@ -109,7 +109,7 @@ func (v *viewer) runningIDs() ([]envelope.RecordID, error) {
 				return nil, err
 			}
 			for _, h := range alarms {
-				ring, err := v.app.Records.Get(h.ID)
+				ring, err := v.app.Records.Record(h.ID)
 				if err != nil {
 					return nil, err
 				}

@@ -54,7 +54,7 @@ func aNight(b *apptest.Box) (response, crew, waiting, lamp *domain.Record) {
 	crew = b.Take("duty", emergency("母子被困"), "accept", matter.Input{})
 	b.Advance(time.Minute)
 	crew = b.Take("duty", crew, "dispatch", matter.Input{Inputs: map[string]any{"to": fixture.Station}, Note: "应急管理站派船"})
-	if err := b.Settled(context.Background()); err != nil {
+	if err := b.Ledger.Sync(context.Background()); err != nil {
 		b.T.Fatal(err)
 	}
 	return response, crew, waiting, lamp
@@ -69,7 +69,7 @@ func TestHandoverBeginsWithWhatRuns(t *testing.T) {
 	shift := b.StartShift("duty")
 	response, crew, waiting, _ := aNight(b)
 	for _, r := range []*domain.Record{crew, waiting} {
-		if ring, err := b.Record(matter.Alarm{Reason: "emergency", Record: r.ID}.ID()); err != nil {
+		if ring, err := b.Ledger.Record(matter.Alarm{Reason: "emergency", Record: r.ID}.ID()); err != nil {
 			t.Fatal(err)
 		} else if ring.State == "raised" {
 			b.Take("duty", ring, "acknowledge", matter.Input{})
@@ -83,7 +83,7 @@ func TestHandoverBeginsWithWhatRuns(t *testing.T) {
 			Fields: map[string]any{"open_items": int64(0), "open_alarms": int64(0), "equipment_ok": true, "summary": "枫源村进水，船已派出"},
 		},
 	)
-	if err := b.Settled(ctx); err != nil {
+	if err := b.Ledger.Sync(ctx); err != nil {
 		t.Fatal(err)
 	}
 	h, err := b.Features.Duty.Handover(ctx, b.People["leader"], shift.ID)
@@ -152,7 +152,7 @@ func TestWhoIsSentSeesTheScene(t *testing.T) {
 		bench.Queues[0].Items[0].Scene.Phone != "13800001234" {
 		t.Errorf("on the list of the crew: %+v %v", bench.Queues[0], err)
 	}
-	crew, err = b.Record(crew.ID)
+	crew, err = b.Ledger.Record(crew.ID)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -190,7 +190,7 @@ func TestSceneHasEveryCaller(t *testing.T) {
 			t.Errorf("the history tells people %q", clocks.Text)
 		}
 	}
-	if first, err = b.Record(first.ID); err != nil {
+	if first, err = b.Ledger.Record(first.ID); err != nil {
 		t.Fatal(err)
 	}
 	b.Take("duty", first, "dispatch", matter.Input{Inputs: map[string]any{"to": fixture.Station}})
@@ -278,7 +278,7 @@ func TestToldAfterwards(t *testing.T) {
 		matter.Input{Note: "县里来电", Inputs: map[string]any{"start": float64(called)}}); err != nil {
 		t.Fatal(err)
 	}
-	if err := b.Settled(context.Background()); err != nil {
+	if err := b.Ledger.Sync(context.Background()); err != nil {
 		t.Fatal(err)
 	}
 	night, err := b.Features.Duty.Timeline(context.Background(), b.People["duty"], called-records.HourMilli, typed+60_000)
@@ -343,7 +343,7 @@ func TestOutageSheetHasEverything(t *testing.T) {
 // noted counts entries of the audit about a record, with their reason.
 func noted(b *apptest.Box, action, record, reason string) (n int) {
 	b.T.Helper()
-	log, err := b.Storage.Audit.Read(audit.Filter{Action: action, Object: record, Limit: 100})
+	log, err := b.Ledger.Storage.Audit.Read(audit.Filter{Action: action, Object: record, Limit: 100})
 	if err != nil {
 		b.T.Fatal(err)
 	}
@@ -379,7 +379,7 @@ func TestWhoSetOutForAResponse(t *testing.T) {
 	}
 	word("depart")
 	got := out()
-	if len(got) != 1 || got[0].Unit != b.Policy.Load().Name(fixture.Station) || got[0].Task != "抢险队伍集结待命" ||
+	if len(got) != 1 || got[0].Unit != b.Ledger.Policy.Load().Name(fixture.Station) || got[0].Task != "抢险队伍集结待命" ||
 		got[0].DepartedAt <= got[0].SignedAt ||
 		got[0].ArrivedAt != 0 || got[0].Row.ID != r.ID.String() || got[0].Scene == nil {
 		t.Fatalf("%+v", got)
@@ -392,7 +392,7 @@ func TestWhoSetOutForAResponse(t *testing.T) {
 		t.Error("the sheet does not say who is out")
 	}
 	if line := b.OwnQueue("duty")[0].Underway; !strings.Contains(line, " 出发") || !strings.HasPrefix(line,
-		b.Policy.Load().Name(fixture.Station)) {
+		b.Ledger.Policy.Load().Name(fixture.Station)) {
 		t.Errorf("the desk's list says %q", line)
 	}
 	word("arrive")
@@ -431,7 +431,7 @@ func TestWhoKnewWhat(t *testing.T) {
 	at(1)
 	r = b.Take("leader", r, "change_level", matter.Input{Fields: map[string]any{"level": "1"}, Note: "提到一级"})
 	after := at(1)
-	if err := b.Settled(ctx); err != nil {
+	if err := b.Ledger.Sync(ctx); err != nil {
 		t.Fatal(err)
 	}
 	knew, err := b.Features.Duty.Knew(ctx, b.People["duty"], before)
@@ -472,7 +472,7 @@ func TestWhoKnewWhat(t *testing.T) {
 		t.Errorf("decided on %+v", raised)
 	}
 	asked := find(func(m api.Moment) bool { return strings.HasPrefix(m.Title, "请求协办") })
-	if !strings.Contains(asked.Title, b.Policy.Load().Name(fixture.Station)) || !strings.Contains(asked.Title, "枫源村") {
+	if !strings.Contains(asked.Title, b.Ledger.Policy.Load().Name(fixture.Station)) || !strings.Contains(asked.Title, "枫源村") {
 		t.Errorf("told: %s", asked.Title)
 	}
 	paper, err := b.Features.Duty.NightPaper(ctx, b.People["duty"], duty.Hours{From: r.CreatedAt, To: after})

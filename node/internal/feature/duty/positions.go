@@ -73,7 +73,7 @@ func (b *Duty) Near(c policy.Caller, id envelope.RecordID) (api.NearList, error)
 	if !policy.HasRole(c.Grants, domain.RoleDutyOfficer) && !policy.HasRole(c.Grants, domain.RoleLeader) {
 		return out, errs.ErrForbidden
 	}
-	of, err := b.app.Records.Accused(r)
+	of, err := b.app.Records.AccusedOf(r)
 	if err != nil {
 		return out, err
 	}

@@ -84,7 +84,7 @@ func (b *Duty) renewShifts(ctx context.Context, _ string, _ int64) error {
 		if r.Definition.Version >= def.Version || !b.app.Node.HoldsSeat(r.Custodian) {
 			return ctx.Err()
 		}
-		failed = errors.Join(failed, b.app.Commands.Tx(ctx, func(t *matter.Turn) error {
+		failed = errors.Join(failed, b.app.Commands.Transact(ctx, func(t *matter.Turn) error {
 			now, err := t.Record(r.ID)
 			if err != nil || now.Definition.Version >= def.Version {
 				return err

@@ -48,7 +48,7 @@ func TestColleagueTakesOver(t *testing.T) {
 			t.Errorf("%s took note of it for the leader: %v", who, err)
 		}
 	}
-	if err := b.AcknowledgeAll(ctx, b.People["colleague"], list.AsOf); err != nil {
+	if err := b.Matters.AcknowledgeAlarms(ctx, b.People["colleague"], list.AsOf); err != nil {
 		t.Errorf("it keeps the desk from taking on the others: %v", err)
 	}
 	b.Take("leader", ring, "acknowledge", matter.Input{})
@@ -86,16 +86,16 @@ func TestPlannedShiftsAreRenewed(t *testing.T) {
 	b := apptest.New(t)
 	b.Hire("colleague", domain.RoleDutyOfficer, fixture.Fengqiao)
 	ctx := context.Background()
-	versions := b.Kinds.Embedded.Versions()
+	versions := b.Ledger.Kinds.Embedded.Versions()
 	old := versions[slices.IndexFunc(versions, func(k *catalog.Kind) bool { return k.Ref.ID == records.KindShift && k.Ref.Version == 2 })]
-	if err := b.Adopt(ctx, b.BoxCaller(), old.Definition, string(old.Source)); err != nil {
+	if err := b.Matters.Adopt(ctx, b.Ledger.OwnCaller(), old.Definition, string(old.Source)); err != nil {
 		t.Fatal(err)
 	}
 	now, _ := b.Time.Now()
 	step, _ := matter.CreateStep(old.Definition, "")
 	d := &matter.Draft{Caller: b.People["leader"], Def: old.Definition, Ref: old.Ref, Step: step, Record: matter.NewRecordID()}
-	err := b.Fill(
-		b.Policy.Load(),
+	err := b.Matters.Parse(
+		b.Ledger.Policy.Load(),
 		d,
 		nil,
 		matter.Input{Fields: map[string]any{"date": "2026-03-02", "slot": "night", "start": now, "end": now + 8*records.HourMilli,
@@ -104,12 +104,12 @@ func TestPlannedShiftsAreRenewed(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	shift, err := b.Submit(ctx, d)
-	if err := errors.Join(err, b.Settled(ctx), b.Local.Delete("box", []byte("shifts/3"))); err != nil {
+	shift, err := b.Matters.SubmitOne(ctx, d)
+	if err := errors.Join(err, b.Ledger.Sync(ctx), b.Ledger.Local.Delete("box", []byte("shifts/3"))); err != nil {
 		t.Fatal(err)
 	}
 	b.Advance(time.Minute)
-	if shift, err = b.Record(shift.ID); err != nil {
+	if shift, err = b.Ledger.Record(shift.ID); err != nil {
 		t.Fatal(err)
 	}
 	b.Take("colleague", shift, records.StepRelieve, matter.Input{Inputs: map[string]any{"reason": "ill"}})
@@ -117,11 +117,11 @@ func TestPlannedShiftsAreRenewed(t *testing.T) {
 
 func relief(b *apptest.Box) *domain.Record {
 	b.T.Helper()
-	if err := b.Settled(context.Background()); err != nil {
+	if err := b.Ledger.Sync(context.Background()); err != nil {
 		b.T.Fatal(err)
 	}
 	var found *domain.Record
-	err := b.EachBetween(records.KeyOf("k", records.KindAlarm), 0, 1<<62, func(r *domain.Record) error {
+	err := b.Ledger.EachBetween(records.KeyOf("k", records.KindAlarm), 0, 1<<62, func(r *domain.Record) error {
 		if r.Text("reason") == records.ReasonRelieved {
 			found = r
 		}

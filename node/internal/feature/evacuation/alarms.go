@@ -41,7 +41,7 @@ func (f evacuations) alarmRule() matter.AlarmRule {
 func (f evacuations) ring(ctx context.Context, response *domain.Record) error {
 	due, failed := f.alarmsOf(response)
 	for _, alarm := range due {
-		_, err := f.app.Records.Get(alarm.ID())
+		_, err := f.app.Records.Record(alarm.ID())
 		if errors.Is(err, errs.ErrNotFound) {
 			err = f.app.Commands.RaiseAlarm(ctx, alarm)
 		}

@@ -66,7 +66,7 @@ func (f evacuations) peopleOf(tenant, village string) (people []string) {
 func (f evacuations) callsOf(lists []*domain.Record) (map[string]*domain.Record, error) {
 	calls := map[string]*domain.Record{}
 	for _, list := range lists {
-		call, err := f.app.Records.Get(callID(list.ID))
+		call, err := f.app.Records.Record(callID(list.ID))
 		if err != nil && !errors.Is(err, errs.ErrNotFound) {
 			return nil, err
 		}

@@ -77,7 +77,7 @@ func (f evacuations) now() int64 {
 func (f evacuations) eachList(tenant string, visit func(list, response *domain.Record) error) (failed error) {
 	err := f.app.Records.Each(records.KeyOf("s", tenant, household.Kind, "active"), 0, math.MaxInt64, func(list *domain.Record) error {
 		id, _ := records.Origin(list)
-		response, err := f.app.Records.Get(id)
+		response, err := f.app.Records.Record(id)
 		if err == nil {
 			err = visit(list, response)
 		}

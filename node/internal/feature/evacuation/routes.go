@@ -197,7 +197,7 @@ var tickID = regexp.MustCompile(`^[\w-]{0,40}$`)
 
 // tick also takes what a phone sends after the response has ended: the work was done.
 func (f evacuations) tick(c *route.Call, id envelope.RecordID, in HouseholdTick) (route.None, error) {
-	list, err := f.app.Records.Get(id)
+	list, err := f.app.Records.Record(id)
 	if err != nil || list.Definition.ID != household.Kind || list.Erased || !f.mayTick(c.Caller, list) {
 		return route.None{}, cmp.Or(err, errs.ErrNotFound)
 	}

@@ -69,7 +69,7 @@ func (v *visiting) id(part string, n int) envelope.RecordID {
 
 func (b Fieldwork) visit(c *route.Call, in Visit) (Visited, error) {
 	v := &visiting{Fieldwork: b, Visit: in, by: c.Caller}
-	if first, err := b.app.Records.Get(v.id("task", 0)); err == nil {
+	if first, err := b.app.Records.Record(v.id("task", 0)); err == nil {
 		return b.visited(first)
 	}
 	now, _ := b.app.Node.Now()
@@ -101,7 +101,7 @@ func (b Fieldwork) visited(checkIn *domain.Record) (Visited, error) {
 	if err != nil {
 		return Visited{}, err
 	}
-	r, err := b.app.Records.Get(id)
+	r, err := b.app.Records.Record(id)
 	if err != nil {
 		return Visited{}, err
 	}

@@ -39,10 +39,10 @@ func figureOf(b *apptest.Box, id string) figures.FigureValue {
 // recount holds every part of every figure, and its rows, to the records as they stand.
 func recount(b *apptest.Box, days fig.Period) {
 	b.T.Helper()
-	err := b.Viewer(b.People["leader"]).ReadFigures(context.Background(), fixture.Fengqiao, func(r *tally.Reader, _ []view.Tenant) error {
+	err := b.Views.For(b.People["leader"]).ReadFigures(context.Background(), fixture.Fengqiao, func(r *tally.Reader, _ []view.Tenant) error {
 		want, got, rows := map[string]int64{}, map[string]int64{}, map[string]int64{}
-		_, _, err := b.Store.EachRecord(envelope.RecordID{}, math.MaxInt, func(record *domain.Record) error {
-			x, err := b.Tally.Facts(r.Catalogue, record)
+		_, _, err := b.Ledger.Store.EachRecord(envelope.RecordID{}, math.MaxInt, func(record *domain.Record) error {
+			x, err := b.Views.Tally.Facts(r.Catalogue, record)
 			for _, m := range x.Marks {
 				f := r.Figure(m.Figure)
 				for _, by := range append([]fig.By{fig.Total}, f.By...) {
@@ -111,7 +111,7 @@ func TestFiguresAreWhatTheRecordsSay(t *testing.T) {
 		if round%2 == 1 {
 			b.FailDispute(b.MustRecord(cases[round/2].ID))
 		}
-		if err := b.Supervise(context.Background()); err != nil {
+		if err := b.Matters.Supervise(context.Background()); err != nil {
 			t.Fatal(err)
 		}
 		b.NewEvent("duty", "今天的")

@@ -55,7 +55,7 @@ func (a *analyst) findRising(by figure.By) {
 
 func (a *analyst) findTasks() error {
 	for i, f := range a.out.Findings {
-		if _, err := a.app.Records.Get(f.id); err == nil {
+		if _, err := a.app.Records.Record(f.id); err == nil {
 			a.out.Findings[i].Task = f.id.String()
 		} else if !errors.Is(err, errs.ErrNotFound) {
 			return err

@@ -17,7 +17,7 @@ func (b *Figures) printed(paper string, data route.Route, analyse func(*route.Ca
 	as := func(name, media, ending string, write func(*Analysis, printing.Printout) ([]byte, error)) route.Route {
 		r := data
 		r.Path, r.ID, r.Answers, r.Summary = r.Path+"/"+strings.ToLower(name), r.ID+name, media, r.Summary+", as "+strings.ToLower(name)
-		return b.app.Audit.Export(paper, route.New(r, func(c *route.Call, _ route.None) (f route.File, err error) {
+		return b.app.Audit.Audited(paper, route.New(r, func(c *route.Call, _ route.None) (f route.File, err error) {
 			c.Caller.Lang = "zh" // papers are Chinese whatever the screen speaks
 			a, err := analyse(c)
 			if err != nil {

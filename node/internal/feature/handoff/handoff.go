@@ -133,7 +133,7 @@ func matterOf(h *domain.Record) (id envelope.RecordID) {
 
 // digests are those of the packages that were made.
 func (b *Handoffs) digests(id envelope.RecordID) (*domain.Record, []string, error) {
-	h, err := b.app.Records.Get(id)
+	h, err := b.app.Records.Record(id)
 	if err != nil {
 		return nil, nil, err
 	}
@@ -239,7 +239,7 @@ func (b *Handoffs) create(c *route.Call, in NewHandoff) (out Handoff, err error)
 
 // open finds a hand-off, and its matter for somebody who may hand that off.
 func (b *Handoffs) open(c policy.Caller, id envelope.RecordID) (h, r *domain.Record, err error) {
-	if h, err = b.app.Records.Get(id); err != nil || h.Definition.ID != kind {
+	if h, err = b.app.Records.Record(id); err != nil || h.Definition.ID != kind {
 		return nil, nil, cmp.Or(err, errs.ErrNotFound)
 	}
 	r, def, err := b.teamReads(c, matterOf(h).String())
@@ -262,7 +262,7 @@ func (b *Handoffs) received(c integration.Call, in HandoffReceipt) (Handoff, err
 	if err != nil {
 		return Handoff{}, err
 	}
-	h, err := b.app.Records.Get(id)
+	h, err := b.app.Records.Record(id)
 	if err != nil || h.Definition.ID != kind || h.Custodian != c.System.Tenant {
 		return Handoff{}, cmp.Or(err, errs.ErrNotFound)
 	}
@@ -288,8 +288,9 @@ func (b *Handoffs) close(c *route.Call, id envelope.RecordID, in HandoffReceipt,
 		if h, err = b.app.Commands.Step(c.Context, b.app.Commands.SystemCaller(h.Custodian), id, in.Outcome, "", number); err != nil {
 			return Handoff{}, err
 		}
-		err = errors.Join(b.tell(c.Context, h, in, by, step), b.app.Audit.Log(by.User, audit.Entry{Action: "handoff_receipt", ObjectKind: kind,
-			Object: matterOf(h).String(), Result: "ok", Address: c.Address(), Details: map[string]string{"outcome": in.Outcome}}))
+		err = errors.Join(b.tell(c.Context, h, in, by, step),
+			b.app.Audit.AuditUser(by.User, audit.Entry{Action: "handoff_receipt", ObjectKind: kind,
+				Object: matterOf(h).String(), Result: "ok", Address: c.Address(), Details: map[string]string{"outcome": in.Outcome}}))
 	}
 	out, failed := b.show(c, h)
 	return out, errors.Join(err, failed)

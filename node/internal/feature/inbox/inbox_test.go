@@ -143,7 +143,7 @@ func TestStoredSampleOfPutOffRows(t *testing.T) {
 	b := apptest.New(t)
 	r, user := b.NewEvent("grid", "路灯不亮"), b.People["duty"].User
 	sample := `{"` + r.ID.String() + `":{"until":"2026-03-04","stamp":"/1/0"}}`
-	if err := b.Local.Put("inbox_put_off", user[:], []byte(sample), time.Time{}); err != nil {
+	if err := b.Ledger.Local.Put("inbox_put_off", user[:], []byte(sample), time.Time{}); err != nil {
 		t.Fatal(err)
 	}
 	expect(b, "duty", r, "put_off")
@@ -168,7 +168,7 @@ func TestAFailingSourceIsToldAndHidesNoOther(t *testing.T) {
 	t.Parallel()
 	b := apptest.New(t)
 	b.NewEvent("grid", "路灯不亮")
-	b.ViewHooks.Inbox = slices.Insert(b.ViewHooks.Inbox, 0, view.InboxSource{
+	b.Views.ViewHooks.Inbox = slices.Insert(b.Views.ViewHooks.Inbox, 0, view.InboxSource{
 		Title: domain.Text{ZH: "坏了的来源", EN: "Broken"}, Who: []string{domain.RoleDutyOfficer},
 		Read: func(context.Context, *view.Viewer) ([]view.InboxRow, error) { return nil, errors.New("unreadable") },
 	})

@@ -124,7 +124,7 @@ func TestAnUpgradeMarksNothingAndStoredMarksHold(t *testing.T) {
 	b := apptest.New(t)
 	r, user := dispatch(b, register(b, object{})), b.People["station"].User
 	say(b, "duty", r, "升级之前")
-	if err := b.Local.Delete("news_read", []byte("began")); err != nil {
+	if err := b.Ledger.Local.Delete("news_read", []byte("began")); err != nil {
 		t.Fatal(err)
 	}
 	b.Stop()
@@ -133,7 +133,7 @@ func TestAnUpgradeMarksNothingAndStoredMarksHold(t *testing.T) {
 	say(b, "duty", r, "升级之后")
 	expectNews(b, "station", r, view.GroupSign, "升级之后", true)
 	sample := "other " + expect(b, "station", r, view.GroupSign).News.ID
-	if err := b.Local.Put("news_read", slices.Concat(user[:], r.ID[:]), []byte(sample), time.Time{}); err != nil {
+	if err := b.Ledger.Local.Put("news_read", slices.Concat(user[:], r.ID[:]), []byte(sample), time.Time{}); err != nil {
 		t.Fatal(err)
 	}
 	expectNews(b, "station", r, view.GroupSign, "升级之后", false)

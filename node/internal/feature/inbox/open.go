@@ -36,7 +36,7 @@ func (b *service) eachOpen(lists [][]byte, skip map[envelope.RecordID]bool, visi
 			if skip[hit.ID] {
 				continue
 			}
-			r, err := b.app.Records.Get(hit.ID)
+			r, err := b.app.Records.Record(hit.ID)
 			if err == nil {
 				err = visit(r)
 			}

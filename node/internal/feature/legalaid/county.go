@@ -80,5 +80,5 @@ func (s *service) grantEarlier(ctx context.Context, r *domain.Record) error {
 	if granted || def.Level >= levelOwn && !restated {
 		return nil
 	}
-	return s.app.Commands.Tx(ctx, func(t *matter.Turn) error { return t.GrantContent(r, p.Members.County) })
+	return s.app.Commands.Transact(ctx, func(t *matter.Turn) error { return t.GrantContent(r, p.Members.County) })
 }

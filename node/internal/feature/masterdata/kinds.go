@@ -72,7 +72,7 @@ func (b *MasterData) PutDefinition(ctx context.Context, c policy.Caller, in api.
 		return out, err
 	}
 	out.Adopted = true
-	return out, b.app.Audit.Log(
+	return out, b.app.Audit.AuditUser(
 		c.User,
 		audit.Entry{
 			Action:     "adopt_definition",

@@ -41,7 +41,7 @@ func sheetOf(b *apptest.Box, file route.File) string {
 
 func exports(b *apptest.Box) []audit.Entry {
 	b.T.Helper()
-	entries, err := b.Storage.Audit.Read(audit.Filter{Action: "export"})
+	entries, err := b.Ledger.Storage.Audit.Read(audit.Filter{Action: "export"})
 	if err != nil {
 		b.T.Fatal(err)
 	}

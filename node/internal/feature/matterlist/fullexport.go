@@ -239,7 +239,7 @@ func (b *lists) describeExport(v *view.Viewer, q *exportRequest) (FullExport, er
 	}
 	out.Content = strings.Join(kinds, v.Say("、", ", "))
 	for _, id := range q.Accusations {
-		r, err := b.app.Records.Get(id)
+		r, err := b.app.Records.Record(id)
 		if err != nil {
 			return out, err
 		}
@@ -289,7 +289,7 @@ func (b *lists) changeExport(c *route.Call, q *exportRequest, action string) err
 	if c.Caller.User != q.AskedBy {
 		entry.ObjectKind, entry.Object = records.KindAccount, q.AskedBy.String()
 	}
-	if err := b.app.Audit.Log(c.Caller.User, entry); err != nil {
+	if err := b.app.Audit.AuditUser(c.Caller.User, entry); err != nil {
 		return err
 	}
 	defer b.announceExports()

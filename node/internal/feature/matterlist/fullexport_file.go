@@ -110,7 +110,7 @@ func (b *lists) exportFile(c *route.Call, id envelope.RecordID, _ route.None) (f
 	if file, err = v.view.Workbook(q.Title, note, slices.Concat(fullColumns, workColumns), rows); err != nil {
 		return route.File{}, err
 	}
-	return file, b.app.Audit.Log(c.Caller.User, exportAudit(c, "export", q, len(rows), accusations))
+	return file, b.app.Audit.AuditUser(c.Caller.User, exportAudit(c, "export", q, len(rows), accusations))
 }
 
 // fullRow is the masked row where a matter does not leave in full.

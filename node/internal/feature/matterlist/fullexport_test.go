@@ -83,7 +83,7 @@ func TestFullExportNeedsASecondPerson(t *testing.T) {
 		t.Errorf("the second person downloads: %v", err)
 	}
 	for action, who := range map[string]string{"export_asked": "duty", "export_agreed": "leader", "export": "duty"} {
-		log, err := b.Storage.Audit.Read(audit.Filter{Action: action})
+		log, err := b.Ledger.Storage.Audit.Read(audit.Filter{Action: action})
 		if err != nil || len(log) != 1 || log[0].Actor != b.UserID(who) || log[0].Details["rows"] != "2" ||
 			strings.Contains(fmt.Sprint(log), "13900005678") {
 			t.Errorf("%s: %+v, %v", action, log, err)

@@ -94,7 +94,7 @@ func TestListSheetAndFiguresNameTheSameUnit(t *testing.T) {
 		if !slices.Contains(list(b, "duty", matterlist.ListQuery{Filter: matterlist.ListFilter{Holder: c.unit}}).IDs, r.ID.String()) {
 			t.Errorf("after %s, the filter for %s lacks the matter", c.steps, c.unit)
 		}
-		name := ">" + b.Policy.Load().Name(c.unit) + "<"
+		name := ">" + b.Ledger.Policy.Load().Name(c.unit) + "<"
 		if c.result == "" {
 			expectSheet(b, r, []string{name}, []string{"done by"})
 		} else {
@@ -124,7 +124,7 @@ func TestLedgerMasksComplaintAndResult(t *testing.T) {
 	b.Take("duty", second, "merge_into", matter.Input{Inputs: values{"record": first.ID.String(), "reason": b.FirstCode("merge_reason")}})
 	first = play(b, b.MustRecord(first.ID), signed)
 	first = play(b, b.Take("duty", first, "resolve", matter.Input{Fields: values{"result": "已清走，告知张建国和李秀英"}}), "duty.rate")
-	station, secrets := b.Policy.Load().Name(fixture.Station), []string{"张建国", "李秀英", "王大明", "18号", "13800001234"}
+	station, secrets := b.Ledger.Policy.Load().Name(fixture.Station), []string{"张建国", "李秀英", "王大明", "18号", "13800001234"}
 	expectSheet(b, first, []string{"门口堆物", "已清走", "基本满意", `orientation="landscape"`}, secrets)
 	expectSheet(b, second, []string{"随" + first.Number + "办理", "已清走", station}, secrets)
 
@@ -136,7 +136,7 @@ func TestLedgerMasksComplaintAndResult(t *testing.T) {
 func TestImportedMattersKeepTheirUnit(t *testing.T) {
 	t.Parallel()
 	b := apptest.New(t)
-	station := b.Policy.Load().Name(fixture.Station)
+	station := b.Ledger.Policy.Load().Name(fixture.Station)
 	b.ImportTwoRows("event", "事件名称,事件大类,办理状态,承办单位,办理结果\n路灯,民生服务,已办结,"+station+",已修好\n井盖,民生服务,办结待核实,"+station+",已补上\n")
 	query := matterlist.ListQuery{Filter: matterlist.ListFilter{Holder: fixture.Station}}
 	_, cells := export(b, "duty", matterlist.ListExportInput{Title: "台账", Query: query})

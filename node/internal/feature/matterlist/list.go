@@ -129,7 +129,7 @@ func (s *selection) found(text string) (lookup.Found, bool, error) {
 	}
 	f, err := s.view.Read(id)
 	if errors.Is(err, errs.ErrNotFound) {
-		return s.app.Search.One(s.view.Caller, s.query, id) // It may be a withheld row of this list.
+		return s.app.Search.Find(s.view.Caller, s.query, id) // It may be a withheld row of this list.
 	}
 	return f, err == nil, err
 }

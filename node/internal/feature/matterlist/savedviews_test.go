@@ -44,8 +44,8 @@ func TestStoredSample(t *testing.T) {
 	key := append(user[:], "v1"...)
 	sample := `{"id":"v1","name":"热线","query":{"filter":{"source":"hotline","open":"true"},"sort":"due","descending":true},` +
 		`"columns":["title","due"],"saved_at":1}`
-	stored := seal.Seal(seal.Derive(b.ID.BoxKey(), "saved views"), []byte(sample), key)
-	if err := b.Local.Put("saved_views", key, stored, time.Time{}); err != nil {
+	stored := seal.Seal(seal.Derive(b.Ledger.ID.BoxKey(), "saved views"), []byte(sample), key)
+	if err := b.Ledger.Local.Put("saved_views", key, stored, time.Time{}); err != nil {
 		t.Fatal(err)
 	}
 	want := matterlist.ListQuery{Filter: matterlist.ListFilter{Source: "hotline", Open: "true"}, Sort: "due", Descending: true}

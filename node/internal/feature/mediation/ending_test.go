@@ -182,7 +182,7 @@ func TestTheCitizenGetsTheTextOfTheForm(t *testing.T) {
 	for _, form := range []string{"endMediation", "recordMediationSession"} {
 		d, in := register(b).accept(), endingForm("terminate", "absent")
 		receipt := matter.Input{Fields: values{"followed": true, "receipt": "invented"}}
-		if _, err := b.Step(t.Context(), b.BoxCallerFor(fixture.Fengqiao), d.id, "give_receipt", "", receipt); err != nil {
+		if _, err := b.Step(t.Context(), b.Ledger.SystemCaller(fixture.Fengqiao), d.id, "give_receipt", "", receipt); err != nil {
 			t.Fatal(err)
 		}
 		if form != "endMediation" {

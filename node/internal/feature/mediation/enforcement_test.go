@@ -15,9 +15,9 @@ import (
 func TestEnforcementRunsFromTheLastDayOfPerformance(t *testing.T) {
 	t.Parallel()
 	b := apptest.New(t)
-	p := b.Policy.Load()
+	p := b.Ledger.Policy.Load()
 	const confirmed = "2026-03-02"
-	for _, k := range b.Kinds.Embedded.Versions() {
+	for _, k := range b.Ledger.Kinds.Embedded.Versions() {
 		if k.Ref.ID != "mediation" {
 			continue
 		}
@@ -38,7 +38,7 @@ func TestEnforcementRunsFromTheLastDayOfPerformance(t *testing.T) {
 			for path, v := range c.open {
 				r.Open[path] = v
 			}
-			d, err := b.Deadlines(p, k.Definition, r)
+			d, err := b.Ledger.Deadlines(p, k.Definition, r)
 			if err != nil || len(d) != 1 || time.UnixMilli(d[0].Due-1).In(records.Local).Format(time.DateOnly) != c.due {
 				t.Errorf("version %d, %v: ends %v, want %s; %v", k.Ref.Version, c.open, d, c.due, err)
 			}

@@ -85,7 +85,7 @@ func (s *service) form(name, id string, fill func(*plan), summary string) route.
 		if err != nil {
 			return api.Record{}, err
 		}
-		return s.app.Views.Record(c.Caller, record)
+		return s.app.Views.Page(c.Caller, record)
 	}
 	return route.New(route.Route{Right: route.Matters, Method: route.Post, Path: "/mediations/:id/" + name, ID: id,
 		Repeat: route.Operation, Summary: summary}, route.About(take))

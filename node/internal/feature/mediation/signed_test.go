@@ -123,7 +123,7 @@ func TestNoStepRewritesSignedPapers(t *testing.T) {
 func TestPapersKeepTheNamesOfTheirDay(t *testing.T) {
 	withLoan(t, func(t *testing.T, d *dispute) {
 		d.pays(0, 30000).send("closeMediation", visit, values{"archive": true})
-		all, p := d.wording("all"), d.Policy.Load()
+		all, p := d.wording("all"), d.Ledger.Policy.Load()
 		for _, id := range []envelope.RecordID{p.ByCode[fixture.Committee].Record, p.ByCode[fixture.Fengqiao].Record, d.People["mediator"].User} {
 			if _, err := d.Step(t.Context(), d.Technician(), id, "amend", "", matter.Input{Fields: values{"name": "改过的名字"}}); err != nil {
 				t.Fatal(err)
@@ -183,7 +183,7 @@ func TestASecondAgreementKeepsTheFirstAndItsPayments(t *testing.T) {
 		if d.owes(12000, 6000, "2026-04-01", 1); !d.page.Settlement.Payments[0].Earlier || d.MustRecord(d.id).Has("instalments/0/paid_on") {
 			t.Error("a payment under the first agreement counts for the second")
 		}
-		_, page, err := d.Viewer(d.People["mediator"]).Conversation(d.id)
+		_, page, err := d.Views.For(d.People["mediator"]).Conversation(d.id)
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -253,7 +253,7 @@ func TestAReceiptForAPaidInstalmentCountsOnce(t *testing.T) {
 // unguarded writes a step as a release did that had none of the guards and hooks.
 func (d *dispute) unguarded(step string, in matter.Input) {
 	d.T.Helper()
-	draft, err := d.DraftStep(d.People["mediator"], d.id, step, "", in)
+	draft, err := d.Matters.DraftStep(d.People["mediator"], d.id, step, "", in)
 	if err != nil {
 		d.T.Fatal(err)
 	}

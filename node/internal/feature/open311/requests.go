@@ -130,7 +130,7 @@ func (b *Open311) matterOf(notice string) (*domain.Record, error) {
 	if err != nil {
 		return nil, err
 	}
-	n, err := b.app.Records.Get(id)
+	n, err := b.app.Records.Record(id)
 	if err != nil {
 		return nil, err
 	}

@@ -31,7 +31,7 @@ func TestDeliveryGoesOnAfterAPanic(t *testing.T) {
 	b.Time.PanicIn("(*Service).Used") // That is after the post, and before its outcome is stored.
 	b.NewEvent("duty", "路灯不亮")
 	fixture.Until(t, "it is not posted again", func() bool { b.Advance(time.Second); return posts.Load() >= 2 })
-	if got := b.Added.Jobs.Panicked(); !slices.Equal(got, []string{"outbox.deliver"}) {
+	if got := b.Ledger.Added.Jobs.Panicked(); !slices.Equal(got, []string{"outbox.deliver"}) {
 		t.Errorf("%d posts, and the panic is reported as %v", posts.Load(), got)
 	}
 }

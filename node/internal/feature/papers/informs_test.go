@@ -37,7 +37,7 @@ func TestPapersInformPeople(t *testing.T) {
 		}
 	}
 	says(printing.Unfilled)
-	if _, err := b.Step(t.Context(), b.Admin(domain.RoleSystemAdmin), b.Policy.Load().ByCode[fixture.Fengqiao].Record, "amend", "",
+	if _, err := b.Step(t.Context(), b.Admin(domain.RoleSystemAdmin), b.Ledger.Policy.Load().ByCode[fixture.Fengqiao].Record, "amend", "",
 		matter.Input{Fields: map[string]any{"phone": "0575-87010000"}}); err != nil {
 		t.Fatal(err)
 	}

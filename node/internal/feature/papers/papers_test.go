@@ -82,7 +82,7 @@ func firstOfTable(b *apptest.Box, table string) string {
 	if table == "accounts" {
 		return b.People["mediator"].User.String()
 	}
-	t, ok := b.Kinds.Embedded.Table(table)
+	t, ok := b.Ledger.Kinds.Embedded.Table(table)
 	if !ok || table == "restricted_reason" {
 		return ""
 	}
@@ -124,7 +124,7 @@ func withPetitionOfficer(b *apptest.Box) {
 func whole(b *apptest.Box, kind string) (*domain.Record, *domain.Definition) {
 	b.T.Helper()
 	ctx := context.Background()
-	def, _, _ := b.Policy.Load().Kind(kind)
+	def, _, _ := b.Ledger.Policy.Load().Kind(kind)
 	fields := map[string]any{}
 	sample(b, def, def.Fields, "", fields)
 	if kind == "petition" {
@@ -165,7 +165,7 @@ func printed(b *apptest.Box, who string, r *domain.Record, paper string) string 
 // prints counts the audit's entries of one record's prints.
 func prints(b *apptest.Box, r *domain.Record) (n, masked int) {
 	b.T.Helper()
-	page, err := b.Storage.Audit.Read(audit.Filter{Object: r.ID.String(), Action: "print", Limit: 1000})
+	page, err := b.Ledger.Storage.Audit.Read(audit.Filter{Object: r.ID.String(), Action: "print", Limit: 1000})
 	if err != nil {
 		b.T.Fatal(err)
 	}
@@ -203,7 +203,7 @@ func TestEveryPaperPrints(t *testing.T) {
 		for paper, template := range papers {
 			seen[template] = true
 			page := printed(b, who, r, paper)
-			form, _ := b.Kinds.Embedded.Paper(template)
+			form, _ := b.Ledger.Kinds.Embedded.Paper(template)
 			if !strings.Contains(page, "<h1>"+form.Title.ZH+"</h1>") || strings.Contains(page, "{") || strings.Contains(page, "脱敏件") {
 				t.Errorf("%s %s is not whole:\n%s", kind, paper, page)
 			}
@@ -226,7 +226,7 @@ func TestEveryPaperPrints(t *testing.T) {
 	}
 	seen[records.PaperForwarded] = true // see TestOldAccusationsAreForThoseWhoKnowThem
 	seen["mediation_rejection"] = true  // It needs its step; feature/mediation prints it.
-	for _, p := range b.Kinds.Embedded.Papers() {
+	for _, p := range b.Ledger.Kinds.Embedded.Papers() {
 		if !seen[p.ID] {
 			t.Errorf("%s was not printed", p.ID)
 		}

@@ -91,7 +91,7 @@ func (s *service) each(review decided, visit func(DataDecision, *domain.Definiti
 		if err != nil {
 			return err
 		}
-		r, err := s.app.Records.Get(id)
+		r, err := s.app.Records.Record(id)
 		if err != nil {
 			return err
 		}

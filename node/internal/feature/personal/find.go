@@ -141,7 +141,7 @@ func (s *service) isSecret(p *policy.Policy, r *domain.Record) (bool, error) {
 			return true, nil
 		}
 		id, _ := records.Origin(r)
-		if origin, err := s.app.Records.Get(id); err == nil {
+		if origin, err := s.app.Records.Record(id); err == nil {
 			r = origin
 		} else if !errors.Is(err, errs.ErrNotFound) {
 			return false, err
@@ -156,7 +156,7 @@ func (q *request) namesAccusation(text string) bool { return q.accusations.AnyIn
 func (q *request) isAboutAccusation(e domain.Entry) (bool, error) {
 	id, notID := envelope.ParseRecordID(records.Text(e.Inputs["record"]))
 	if notID == nil {
-		other, err := q.app.Records.Get(id)
+		other, err := q.app.Records.Record(id)
 		if err == nil {
 			return q.isSecret(q.view.Policy, other)
 		}

@@ -56,7 +56,7 @@ func (v value) party() string {
 
 // examine decrypts a record. It returns nil for one that the viewer may not read, that is erased, or that is secret.
 func (q *request) examine(id envelope.RecordID) (*holding, error) {
-	r, err := q.app.Records.Get(id)
+	r, err := q.app.Records.Record(id)
 	if err != nil {
 		return nil, err
 	}
@@ -71,7 +71,7 @@ func (q *request) examine(id envelope.RecordID) (*holding, error) {
 	if secret, err := q.isSecret(q.view.Policy, r); secret || err != nil {
 		return nil, err
 	}
-	if h.lead.Def, h.lead.Record, err = q.app.Records.Lead(r); err != nil {
+	if h.lead.Def, h.lead.Record, err = q.app.Records.LeadOf(r); err != nil {
 		return nil, err
 	}
 	if err := q.decrypt(h); err != nil {

@@ -431,7 +431,7 @@ func TestStoredSample(t *testing.T) {
 		`{"id":"` + withheld.ID.String() + `","choice":"keep","reason":"正在侦查"},{"id":"` + omitted.ID.String() + `","choice":"omit"}],` +
 		`"words":["老桥"],"more":true}`
 	in := matter.Input{Inputs: object{"decided": sample}}
-	if _, err := b.StepWith(t.Context(), b.People["leader"], request.ID, "review", "", in, matter.Vouched()); err != nil {
+	if _, err := b.Matters.StepWith(t.Context(), b.People["leader"], request.ID, "review", "", in, matter.Vouched()); err != nil {
 		t.Fatal(err)
 	}
 	b.expect(b.answer(request), []string{"申请修路", "■■■东头", "不提供：正在侦查", "300 件"}, []string{"雨天积水", omitted.Number})

@@ -105,7 +105,7 @@ func TestCountySendsAPetitionBackOverACutLine(t *testing.T) {
 		}
 		decide("support")
 		c.RunUntilIdle()
-		r, err = a.Record(r.ID)
+		r, err = a.Ledger.Record(r.ID)
 		if err != nil || r.State != "reviewed" || r.Text("review_decision") != "support" || letters.Remands(r.Steps) != 1 {
 			t.Fatalf("%s: %s %v %v", way, r.State, r.Open, err)
 		}

@@ -48,7 +48,7 @@ func TestWithdrawalNeedsConsentAndIsChecked(t *testing.T) {
 
 // sentIn returns a petition that a citizen sent from outside.
 func (o office) sentIn() *domain.Record {
-	r, err := o.Box.Box.Create(o.T.Context(), o.BoxCaller(), "petition", "take_in", matter.Input{Fields: values{"title": "补偿款少发",
+	r, err := o.Box.Box.Create(o.T.Context(), o.Ledger.OwnCaller(), "petition", "take_in", matter.Input{Fields: values{"title": "补偿款少发",
 		"channel": "web", "class": "claim", "legal_route": "petition", "content": "少发三千元", "petitioners/0/name": "楼金花"}})
 	if err != nil {
 		o.T.Fatal(err)

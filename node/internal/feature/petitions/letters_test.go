@@ -73,7 +73,7 @@ func TestLettersKeepTheNamesOfTheirOrgans(t *testing.T) {
 		issued := o.expect("officer", r, "opinion", "诸暨市人民政府", "枫桥镇人民政府（印章）")
 		for code, name := range map[string]string{fixture.Fengqiao: "枫桥街道", fixture.County: "诸暨区"} {
 			in := matter.Input{Fields: values{"name": name}}
-			if _, err := o.Step(t.Context(), o.Technician(), o.Policy.Load().ByCode[code].Record, "amend", "", in); err != nil {
+			if _, err := o.Step(t.Context(), o.Technician(), o.Ledger.Policy.Load().ByCode[code].Record, "amend", "", in); err != nil {
 				t.Fatal(err)
 			}
 		}

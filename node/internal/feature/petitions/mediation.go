@@ -40,9 +40,9 @@ func (b *petitions) mediationOf(r *domain.Record) (*mediation, error) {
 	if len(cases) == 0 {
 		return nil, nil
 	}
-	c, err := b.app.Records.Get(cases[len(cases)-1])
+	c, err := b.app.Records.Record(cases[len(cases)-1])
 	for err == nil && c.Merged() {
-		c, err = b.app.Records.Get(c.Parent)
+		c, err = b.app.Records.Record(c.Parent)
 	}
 	if errors.Is(err, errs.ErrNotFound) {
 		return nil, nil

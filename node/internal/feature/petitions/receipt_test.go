@@ -17,21 +17,21 @@ import (
 // createUnder makes a matter under an earlier version of its kind.
 func createUnder(b *apptest.Box, who, kind string, version uint32, fields map[string]any) *domain.Record {
 	b.T.Helper()
-	for _, k := range b.Kinds.Embedded.Versions() {
+	for _, k := range b.Ledger.Kinds.Embedded.Versions() {
 		if k.Ref.ID != kind || k.Ref.Version != version {
 			continue
 		}
-		if _, stands := b.Policy.Load().Definition(k.Ref); !stands {
-			if err := b.Adopt(context.Background(), b.BoxCaller(), k.Definition, string(k.Source)); err != nil {
+		if _, stands := b.Ledger.Policy.Load().Definition(k.Ref); !stands {
+			if err := b.Matters.Adopt(context.Background(), b.Ledger.OwnCaller(), k.Definition, string(k.Source)); err != nil {
 				b.T.Fatal(err)
 			}
 		}
 		step, _ := matter.CreateStep(k.Definition, "")
 		d := &matter.Draft{Caller: b.People[who], Def: k.Definition, Ref: k.Ref, Step: step, Record: matter.NewRecordID()}
-		if err := b.Fill(b.Policy.Load(), d, nil, matter.Input{Fields: fields}); err != nil {
+		if err := b.Matters.Parse(b.Ledger.Policy.Load(), d, nil, matter.Input{Fields: fields}); err != nil {
 			b.T.Fatal(err)
 		}
-		r, err := b.Submit(context.Background(), d)
+		r, err := b.Matters.SubmitOne(context.Background(), d)
 		if err != nil {
 			b.T.Fatal(err)
 		}
@@ -69,12 +69,12 @@ func TestPetitionersHaveThirtyDaysFromReceipt(t *testing.T) {
 	later := func(d time.Duration, want string) {
 		t.Helper()
 		b.Time.Add(d)
-		if err := errors.Join(b.Settled(ctx), b.Supervise(ctx)); err != nil {
+		if err := errors.Join(b.Ledger.Sync(ctx), b.Matters.Supervise(ctx)); err != nil {
 			t.Fatal(err)
 		}
 		for i, r := range made {
 			var err error
-			if made[i], err = b.Record(r.ID); err != nil || made[i].State != want {
+			if made[i], err = b.Ledger.Record(r.ID); err != nil || made[i].State != want {
 				t.Errorf("version %d is %s, want %s; %v", r.Definition.Version, made[i].State, want, err)
 			}
 		}
@@ -83,7 +83,7 @@ func TestPetitionersHaveThirtyDaysFromReceipt(t *testing.T) {
 	if f, err := b.View(b.People["petition"], made[0].ID); err != nil || f.Clock == nil || f.Clock.DueAt != 0 || f.Clock.Text != "起算日未登记" {
 		t.Errorf("the clock of an earlier version says %+v %v", f.Clock, err)
 	}
-	if err := errors.Join(b.Settled(ctx), b.KeepNewer(ctx)); err != nil {
+	if err := errors.Join(b.Ledger.Sync(ctx), b.Custody.KeepNewer(ctx)); err != nil {
 		t.Fatal(err)
 	}
 	now, _ := b.Time.Now()
@@ -92,7 +92,7 @@ func TestPetitionersHaveThirtyDaysFromReceipt(t *testing.T) {
 		if f, err := b.View(b.People["petition"], r.ID); err != nil || f.Next == nil || f.Next.Step != policy.StepServe {
 			t.Errorf("next is %+v %v", f.Next, err)
 		}
-		if r, _ = b.Record(r.ID); r.Definition != b.Policy.Load().Current["petition"] {
+		if r, _ = b.Ledger.Record(r.ID); r.Definition != b.Ledger.Policy.Load().Current["petition"] {
 			t.Fatalf("version %d", r.Definition.Version)
 		}
 		made[i] = b.Take(

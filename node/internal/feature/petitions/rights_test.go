@@ -52,7 +52,7 @@ func TestReviewStaysOpenHoweverItWasClosed(t *testing.T) {
 					t.Fatal("a role without the step takes it")
 				}
 				r = o.step(r, "request_"+stage, nil)
-				def, _ := o.Policy.Load().Definition(r.Definition)
+				def, _ := o.Ledger.Policy.Load().Definition(r.Definition)
 				if r.State != stage+"_requested" || r.Has("close_reason") || !slices.Equal(r.RunningClocks(def), []string{stage}) ||
 					len(o.page("officer", r).Timeline) != len(before.Timeline)+1 {
 					t.Fatalf("%s: %s with %v and the clocks %v", way, r.State, r.Open, r.RunningClocks(def))

@@ -36,7 +36,7 @@ func TestRegisterDescribesEveryKindWithPersonalData(t *testing.T) {
 	if strings.Contains(text, "张建国") || strings.Contains(text, "外部系统") {
 		t.Error("the register names a citizen, or a system that is not connected")
 	}
-	if log, err := b.Storage.Audit.Read(audit.Filter{Action: "print"}); err != nil || len(log) != 1 {
+	if log, err := b.Ledger.Storage.Audit.Read(audit.Filter{Action: "print"}); err != nil || len(log) != 1 {
 		t.Errorf("the audit has %+v, %v", log, err)
 	}
 }

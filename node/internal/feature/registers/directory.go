@@ -77,7 +77,7 @@ func (b *Registers) eachDirectoryEntry(_ context.Context, visit func(envelope.Re
 	for _, kind := range directories {
 		lists = append(lists, records.KeyOf("c", b.app.Node.Organisation(), kind))
 	}
-	for rows := b.app.Records.Merge(false, lists...); ; {
+	for rows := b.app.Records.MergeIndexes(false, lists...); ; {
 		hit, more, err := rows.Next()
 		if err != nil || !more {
 			return err
@@ -97,7 +97,7 @@ func (b *Registers) share(ctx context.Context, r *domain.Record) error {
 		return err
 	}
 	step, _ := records.StepOf(now, domain.Restate)
-	return b.app.Commands.Tx(ctx, func(t *matter.Turn) error {
+	return b.app.Commands.Transact(ctx, func(t *matter.Turn) error {
 		op := &envelope.Operation{Record: r.ID, Class: envelope.ClassA, Step: step, Definition: ref,
 			Actor: envelope.Actor{Organisation: r.Custodian, Role: domain.RoleBox}}
 		restated := r.Clone()

@@ -39,7 +39,7 @@ func TestRegisterExportIsMaskedAndAudited(t *testing.T) {
 			t.Errorf("%q should be there: %v, in %s", word, wanted, text)
 		}
 	}
-	if log, err := b.Storage.Audit.Read(audit.Filter{Action: "export"}); err != nil || len(log) != 1 || log[0].Details["rows"] != "1" {
+	if log, err := b.Ledger.Storage.Audit.Read(audit.Filter{Action: "export"}); err != nil || len(log) != 1 || log[0].Details["rows"] != "1" {
 		t.Errorf("the audit has %+v, %v", log, err)
 	}
 	err = b.Try("grid", "exportRegister", "", registers.RegisterExportInput{Register: "event", IDs: ids}, nil)

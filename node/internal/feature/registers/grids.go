@@ -31,12 +31,12 @@ func (b *Registers) handOver(c policy.Caller, d *matter.Draft, r *domain.Record)
 	if err := errors.Join(mayHandOver(p, c, grid, next), b.app.Records.Refresh()); err != nil {
 		return nil, err
 	}
-	for rows := b.app.Records.Merge(false, records.KeyOf("a", last)); len(out) <= mostHanded; {
+	for rows := b.app.Records.MergeIndexes(false, records.KeyOf("a", last)); len(out) <= mostHanded; {
 		hit, more, err := rows.Next()
 		if err != nil || !more {
 			return out, err
 		}
-		m, err := b.app.Records.Get(hit.ID)
+		m, err := b.app.Records.Record(hit.ID)
 		if err != nil {
 			return nil, err
 		}

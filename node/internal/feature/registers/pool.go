@@ -77,7 +77,7 @@ func (b *Registers) pool(custodian, kind string) *pool {
 func (b *Registers) refresh(p *pool, def *domain.Definition, custodian string, recent bool) error {
 	there := map[envelope.RecordID]bool{}
 	defer p.pairTwins()
-	rows := b.app.Records.Merge(false, b.listsOf(def, custodian)...)
+	rows := b.app.Records.MergeIndexes(false, b.listsOf(def, custodian)...)
 	for {
 		hit, more, err := rows.Next()
 		if err != nil {
@@ -133,7 +133,7 @@ func (p *pool) drop(id envelope.RecordID) {
 }
 
 func (b *Registers) reread(p *pool, id envelope.RecordID, changed int64) error {
-	r, err := b.app.Records.Get(id)
+	r, err := b.app.Records.Record(id)
 	if errors.Is(err, errs.ErrNotFound) {
 		return nil
 	}

@@ -282,7 +282,7 @@ func withoutLogin(viewer *view.Viewer, e *entry, out Proposal, asked []string) P
 
 // load counts the open matters that somebody has in hand.
 func (b *Registers) load(account string) (n int) {
-	rows := b.app.Records.Merge(false, records.KeyOf("a", account))
+	rows := b.app.Records.MergeIndexes(false, records.KeyOf("a", account))
 	for ; n < mostLoad; n++ {
 		if _, more, err := rows.Next(); err != nil || !more {
 			break

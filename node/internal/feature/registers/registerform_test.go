@@ -148,7 +148,7 @@ func TestEveryRegisterAsAForm(t *testing.T) {
 	t.Parallel()
 	b := apptest.New(t)
 	b.People["sys"] = b.Admin(domain.RoleSystemAdmin)
-	for _, id := range b.Policy.Load().Registers() {
+	for _, id := range b.Ledger.Policy.Load().Registers() {
 		form, err := apptest.Read[registers.RegisterForm](b, "sys", "getRegisterForm", map[string]string{"register": id})
 		if err != nil {
 			t.Fatal(err)

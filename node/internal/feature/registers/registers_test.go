@@ -60,7 +60,7 @@ func TestRegisters(t *testing.T) {
 			t.Errorf("%+v", r)
 		}
 	}
-	if unread := len(b.Policy.Load().Registers()) - len(list.Items); unread != 2 { // typical cases and the groups of notices
+	if unread := len(b.Ledger.Policy.Load().Registers()) - len(list.Items); unread != 2 { // typical cases and the groups of notices
 		t.Errorf("a cadre does not read %d registers", unread)
 	}
 	b.Verify()
@@ -113,7 +113,7 @@ func TestChosenFromARegister(t *testing.T) {
 		t.Errorf("chosen: %q %v", name, id)
 	}
 	entry, _ := envelope.ParseRecordID(near)
-	at, err := b.Record(entry)
+	at, err := b.Ledger.Record(entry)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -215,7 +215,7 @@ func TestDueEntries(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	r, err := b.Record(id)
+	r, err := b.Ledger.Record(id)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -265,7 +265,7 @@ func TestTermsAndAdmissions(t *testing.T) {
 		t.Fatalf("%+v, %v", page, err)
 	}
 	id, _ := envelope.ParseRecordID(page.Items[0].ID)
-	r, err := b.Record(id)
+	r, err := b.Ledger.Record(id)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -276,10 +276,10 @@ func TestTermsAndAdmissions(t *testing.T) {
 		t.Errorf("the desk is to look at %q", got)
 	}
 	b.Advance(40 * 24 * time.Hour)
-	if err := b.Supervise(t.Context()); err != nil {
+	if err := b.Matters.Supervise(t.Context()); err != nil {
 		t.Fatal(err)
 	}
-	if r, err = b.Record(id); err != nil || r.State != "closed" {
+	if r, err = b.Ledger.Record(id); err != nil || r.State != "closed" {
 		t.Errorf("what was admitted until April is %s in May, %v", r.State, err)
 	}
 }
@@ -407,7 +407,7 @@ func TestAVolunteerFromConsentToErasure(t *testing.T) {
 	}
 	b.EraseNow(b.Take("duty", b.MustRecord(club.ID), "close", matter.Input{}))
 	b.EraseNow(b.Take("duty", b.MustRecord(twice[0].ID), "close", matter.Input{}))
-	if err := b.DestroyErased(t.Context()); err != nil {
+	if err := b.Matters.DestroyErased(t.Context()); err != nil {
 		t.Fatal(err)
 	}
 	if exported, indexed := named(); exported || indexed {

@@ -92,12 +92,12 @@ func (b *Registers) claimed(p *pool, key string) (envelope.RecordID, bool) {
 	if !there {
 		return id, false
 	}
-	r, err := b.app.Records.Get(id)
+	r, err := b.app.Records.Record(id)
 	if err != nil {
 		return id, false
 	}
 	if job, err := envelope.ParseRecordID(r.Import); err == nil {
-		r, err = b.app.Records.Get(job)
+		r, err = b.app.Records.Record(job)
 		return id, err != nil || r.State != records.ImportUndone
 	}
 	return id, true

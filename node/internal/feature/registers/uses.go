@@ -85,7 +85,7 @@ func (b *Registers) uses(c *route.Call, _ route.None) (UseList, error) {
 
 // usesOf goes through what chose an entry, or one that was merged into it, the newest first.
 func (b *Registers) usesOf(id envelope.RecordID) (*lookup.Sweep, error) {
-	r, err := b.app.Records.Get(id)
+	r, err := b.app.Records.Record(id)
 	if err != nil {
 		return nil, err
 	}
@@ -93,7 +93,7 @@ func (b *Registers) usesOf(id envelope.RecordID) (*lookup.Sweep, error) {
 	for _, child := range r.Children {
 		lists = append(lists, records.KeyOf("use", child.String()))
 	}
-	return b.app.Records.Merge(true, lists...), nil
+	return b.app.Records.MergeIndexes(true, lists...), nil
 }
 
 // strike has search and registers read again what chose an entry that was erased, so

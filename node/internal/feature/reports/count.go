@@ -67,7 +67,7 @@ func (v *viewer) count(m *monthly, places []string, rows bool) (err error) {
 func (v *viewer) firstMonth(org string) (report.Month, error) {
 	since := v.view.Now
 	if o := v.view.Policy.ByCode[org]; o != nil {
-		r, err := v.app.Records.Get(o.Record)
+		r, err := v.app.Records.Record(o.Record)
 		if err != nil {
 			return report.Month{}, err
 		}
@@ -95,7 +95,7 @@ func (v *viewer) notDue(r *tally.Reader, period report.Period) (out []*report.Ca
 
 // caseOf reads a case, without a deadline that is still ahead. It is nil for a case that does not count.
 func (v *viewer) caseOf(id envelope.RecordID) (*report.Case, error) {
-	record, err := v.app.Records.Get(id)
+	record, err := v.app.Records.Record(id)
 	if err != nil {
 		return nil, err
 	}

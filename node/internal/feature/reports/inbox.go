@@ -33,7 +33,7 @@ func (b *Reports) inboxRows(_ context.Context, v *view.Viewer) (rows []view.Inbo
 			Tag: v.Say("分析报告", "Report"), Progress: v.Say("待签发", "To be signed"), Page: "reports/" + period.String(),
 			Action: view.InboxAction{Title: v.Say("签发", "Sign")},
 		}
-		switch r, err := b.app.Records.Get(ReportID(b.app.Node.Organisation(), period)); {
+		switch r, err := b.app.Records.Record(ReportID(b.app.Node.Organisation(), period)); {
 		case err == nil && r.State == StateDraft:
 			row.Stamp = lookup.Version(r)
 			rows = append(rows, row)

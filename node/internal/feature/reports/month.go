@@ -189,7 +189,7 @@ func (v *viewer) frozenFigures(r *domain.Record) (*Frozen, string, error) {
 			named = records.Text(e.Inputs[inFigures])
 		}
 	}
-	data, err := v.app.Files.Read(r, named)
+	data, err := v.app.Files.ReadAttached(r, named)
 	if err != nil {
 		return nil, "", err
 	}

@@ -53,7 +53,7 @@ func (b *Reports) BeginMonthly(ctx context.Context, custodian string, now int64)
 	if !ok {
 		return nil
 	}
-	founded, err := b.app.Records.Get(org.Record)
+	founded, err := b.app.Records.Record(org.Record)
 	if err != nil || founded.CreatedAt >= last.To() {
 		return err
 	}
@@ -68,7 +68,7 @@ func (b *Reports) BeginMonthly(ctx context.Context, custodian string, now int64)
 // draftReport begins the report of a period once.
 func (b *Reports) draftReport(ctx context.Context, custodian string, period report.Period) error {
 	id := ReportID(custodian, period)
-	if _, err := b.app.Records.Get(id); !errors.Is(err, errs.ErrNotFound) {
+	if _, err := b.app.Records.Record(id); !errors.Is(err, errs.ErrNotFound) {
 		return err
 	}
 	in := matter.Input{Fields: map[string]any{"month": period.Date()}}
@@ -131,7 +131,7 @@ func (b *Reports) countedMonths(p *policy.Policy, before int64) (out []report.Mo
 		if err != nil || len(hits) == 0 || ledger.DueOfKey(hits[0].Key) >= before {
 			return out, err
 		}
-		r, err := b.app.Records.Get(hits[0].ID)
+		r, err := b.app.Records.Record(hits[0].ID)
 		if err != nil {
 			return nil, err
 		}

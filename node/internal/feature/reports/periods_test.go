@@ -65,7 +65,7 @@ func TestAnnualReport(t *testing.T) {
 
 	b.ImportTwoRows(records.KindMediation, strings.Replace(register(), "2025-11-28", "2025-01-28", 1))
 	year, _ := report.ParsePeriod("2026")
-	r, err := b.Record(reports.ReportID(fixture.Fengqiao, year))
+	r, err := b.Ledger.Record(reports.ReportID(fixture.Fengqiao, year))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -104,7 +104,7 @@ func TestLongerReportsAreOnlyReadBelowLevel4(t *testing.T) {
 	if !fixture.RefusedAs(err, "newer_rules") {
 		t.Errorf("begun at level 3: %v", err)
 	}
-	if err := b.RaiseLevel(t.Context(), 4); err != nil {
+	if err := b.Matters.RaiseLevel(t.Context(), 4); err != nil {
 		t.Fatal(err)
 	}
 	if r, err := b.Features.Reports.BeginReport(t.Context(), b.People["duty"], "2026-Q4"); err != nil || !r.MayWrite {

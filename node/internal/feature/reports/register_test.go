@@ -72,7 +72,7 @@ func TestRegisterCountsInItsMonth(t *testing.T) {
 			t.Fatalf("%+v %v", november, err)
 		}
 	}
-	r, err := b.Record(reports.ReportID(fixture.Fengqiao, report.MonthOf(1764000000000)))
+	r, err := b.Ledger.Record(reports.ReportID(fixture.Fengqiao, report.MonthOf(1764000000000)))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -139,7 +139,7 @@ func TestRegisterSaysWhatItMeans(t *testing.T) {
 func TestNoDateIsTakenForAnother(t *testing.T) {
 	t.Parallel()
 	b := apptest.New(t)
-	l, err := b.System.Lists.ListOf(b.Policy.Load(), records.KindMediation, nil)
+	l, err := b.System.Lists.ListOf(b.Ledger.Policy.Load(), records.KindMediation, nil)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -159,7 +159,7 @@ func TestStatisticsAreFiledAgain(t *testing.T) {
 		{"01", "99", "01"}, {"0599", "99", "06"}, {"1004", "99", "05"}, {"0102", "99", "99"}, {"1301", "99", "99"}, {"0201", "03", "03"},
 		{"0201", "", "02"},
 	} {
-		if got := b.Tally.StatisticsOf(&report.Case{Type: c.dispute, Statistics: c.stored}); got != c.want {
+		if got := b.Views.Tally.StatisticsOf(&report.Case{Type: c.dispute, Statistics: c.stored}); got != c.want {
 			t.Errorf("%s stored as %q counts as %s, want %s", c.dispute, c.stored, got, c.want)
 		}
 	}

@@ -37,7 +37,7 @@ func TestMonthlyReport(t *testing.T) {
 	b.FailDispute(ended)
 	b.Advance(31 * 24 * time.Hour) // the second of April
 	for range 2 {
-		if err := b.Supervise(ctx); err != nil {
+		if err := b.Matters.Supervise(ctx); err != nil {
 			t.Fatal(err)
 		}
 	}
@@ -65,7 +65,7 @@ func TestMonthlyReport(t *testing.T) {
 	if _, err := b.Features.Reports.SignReport(ctx, leader, "2026-03", march.Version); !fixture.RefusedAs(err, "measures: required") {
 		t.Errorf("signed without measures: %v", err)
 	}
-	r, err := b.Record(reports.ReportID(fixture.Fengqiao, report.MonthOf(b.Time.Millis()).Add(-1)))
+	r, err := b.Ledger.Record(reports.ReportID(fixture.Fengqiao, report.MonthOf(b.Time.Millis()).Add(-1)))
 	if err != nil {
 		t.Fatal(err)
 	}

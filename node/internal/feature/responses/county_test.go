@@ -50,7 +50,7 @@ func TestReportRingsAtTheCounty(t *testing.T) {
 		state("here")
 		c.Heal()
 		state("sent")
-		if err := countyBox.Attend(ctx); err != nil {
+		if err := countyBox.Matters.Attend(ctx); err != nil {
 			t.Fatal(err)
 		}
 		alarms, err := countyBox.Alarms(countyBox.People["duty"])
@@ -68,14 +68,14 @@ func TestReportRingsAtTheCounty(t *testing.T) {
 		if level > 1 {
 			countyBox.Take("duty", r, "take", matter.Input{Note: "测试duty"})
 		} else { // at the first level the desk takes it with the alarm
-			ring, err := countyBox.Record(
-				matter.ReportAlarm(r, domain.ReportTo(countyBox.Policy.Load(), countyBox.MustRecord(r.ID), countyBox.Organisation())).ID())
+			ring, err := countyBox.Ledger.Record(
+				matter.ReportAlarm(r, domain.ReportTo(countyBox.Ledger.Policy.Load(), countyBox.MustRecord(r.ID), countyBox.Organisation())).ID())
 			if err != nil {
 				t.Fatal(err)
 			}
 			countyBox.Take("duty", ring, "acknowledge", matter.Input{})
 		}
-		if err := countyBox.Attend(ctx); err != nil {
+		if err := countyBox.Matters.Attend(ctx); err != nil {
 			t.Fatal(err)
 		}
 		if alarms, err := countyBox.Alarms(countyBox.People["duty"]); err != nil ||
@@ -83,7 +83,7 @@ func TestReportRingsAtTheCounty(t *testing.T) {
 			t.Errorf("level %d: rings on: %+v %v", level, alarms, err)
 		}
 		c.Heal()
-		if err := a.Attend(ctx); err != nil {
+		if err := a.Matters.Attend(ctx); err != nil {
 			t.Fatal(err)
 		}
 		if got := state("taken"); !strings.Contains(got.By, "duty") {
@@ -95,7 +95,7 @@ func TestReportRingsAtTheCounty(t *testing.T) {
 			c.Heal()
 			countyBox.Take("duty", r, "take", matter.Input{Note: "测试duty"})
 			c.Heal()
-			if err := a.Attend(ctx); err != nil || domain.Taken(a.MustRecord(r.ID)) != nil {
+			if err := a.Matters.Attend(ctx); err != nil || domain.Taken(a.MustRecord(r.ID)) != nil {
 				t.Errorf("the county's word on the final report is not heard: %v", err)
 			}
 		}
@@ -114,7 +114,7 @@ func TestToldByTelephone(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	now, _ := a.Clock.Now()
+	now, _ := a.Ledger.Clock.Now()
 	a.Take("duty", r, "phoned", matter.Input{Inputs: map[string]any{"at": now}, Note: "王科长"})
 	c.Heal()
 	seen, err := countyBox.View(countyBox.People["duty"], r.ID)
@@ -139,7 +139,9 @@ func TestNeighbourSignsForItsTask(t *testing.T) {
 		t.Fatal(err)
 	}
 	c.Heal()
-	waits := func() bool { return domain.ReportTo(b.Policy.Load(), b.MustRecord(r.ID), fixture.Diankou) != nil }
+	waits := func() bool {
+		return domain.ReportTo(b.Ledger.Policy.Load(), b.MustRecord(r.ID), fixture.Diankou) != nil
+	}
 	if !waits() {
 		t.Error("the report rings at nobody's next door")
 	}
@@ -170,7 +172,7 @@ func TestNeighbourSignsForItsTask(t *testing.T) {
 	c.Attend(a.Matters)
 	c.Heal()
 	v, err = a.View(a.People["duty"], r.ID)
-	if task := v.Response.Tasks[0]; err != nil || !strings.Contains(task.DoneBy, a.Policy.Load().Name(fixture.Diankou)) ||
+	if task := v.Response.Tasks[0]; err != nil || !strings.Contains(task.DoneBy, a.Ledger.Policy.Load().Name(fixture.Diankou)) ||
 		a.MustRecord(r.ID).Int("tasks/0/done_at") != task.DoneAt {
 		t.Errorf("at home: %+v %v", task, err)
 	}

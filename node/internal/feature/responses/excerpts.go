@@ -45,7 +45,7 @@ func linkBefore(r *domain.Record, step envelope.OpID) (link envelope.OpID) {
 // startedFor returns the responses that were started for an event.
 func (b *Responses) startedFor(event *domain.Record) (responses []*domain.Record, err error) {
 	for _, l := range event.Links {
-		r, err := b.app.Records.Get(l.Record)
+		r, err := b.app.Records.Record(l.Record)
 		if err != nil && !errors.Is(err, errs.ErrNotFound) {
 			return nil, err
 		}

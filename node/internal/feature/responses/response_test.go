@@ -172,21 +172,21 @@ func TestRunningResponsesAreRenewed(t *testing.T) {
 	t.Parallel()
 	b := apptest.New(t)
 	ctx := context.Background()
-	versions := b.Kinds.Embedded.Versions()
+	versions := b.Ledger.Kinds.Embedded.Versions()
 	old := versions[slices.IndexFunc(versions, func(k *catalog.Kind) bool {
 		return k.Ref.ID == records.KindIncident &&
 			k.Ref.Version == 1
 	})]
-	if err := b.Adopt(ctx, b.BoxCaller(), old.Definition, string(old.Source)); err != nil {
+	if err := b.Matters.Adopt(ctx, b.Ledger.OwnCaller(), old.Definition, string(old.Source)); err != nil {
 		t.Fatal(err)
 	}
 	step, _ := matter.CreateStep(old.Definition, "")
 	d := &matter.Draft{Caller: b.People["duty"], Def: old.Definition, Ref: old.Ref, Step: step, Record: matter.NewRecordID()}
-	if err := b.Fill(b.Policy.Load(), d, nil,
+	if err := b.Matters.Parse(b.Ledger.Policy.Load(), d, nil,
 		matter.Input{Fields: map[string]any{"title": "旧规则下的响应", "plan": "flood", "level": "2", "tasks/0/task": "巡查山塘"}}); err != nil {
 		t.Fatal(err)
 	}
-	r, err := b.Submit(ctx, d)
+	r, err := b.Matters.SubmitOne(ctx, d)
 	if err != nil || r.Definition.Version != 1 {
 		t.Fatalf("%+v %v", r, err)
 	}
@@ -243,14 +243,14 @@ func TestSilentUnitRings(t *testing.T) {
 	t.Parallel()
 	b := apptest.New(t)
 	ctx := context.Background()
-	if _, err := b.Step(ctx, b.Admin(domain.RoleSystemAdmin), b.Policy.Load().ByCode[fixture.Station].Record, "amend", "",
+	if _, err := b.Step(ctx, b.Admin(domain.RoleSystemAdmin), b.Ledger.Policy.Load().ByCode[fixture.Station].Record, "amend", "",
 		matter.Input{Fields: map[string]any{"phone": "0575-87010001"}}); err != nil {
 		t.Fatal(err)
 	}
 	r := b.NewResponse()
 	rings := func() (out []api.Alarm) {
 		t.Helper()
-		if err := errors.Join(b.Supervise(ctx), b.Settled(ctx)); err != nil {
+		if err := errors.Join(b.Matters.Supervise(ctx), b.Ledger.Sync(ctx)); err != nil {
 			t.Fatal(err)
 		}
 		list, err := b.Alarms(b.People["duty"])
@@ -258,7 +258,7 @@ func TestSilentUnitRings(t *testing.T) {
 			t.Fatal(err)
 		}
 		for _, a := range list.Items {
-			if a.Reason == records.ReasonUnsigned && a.Unit == b.Policy.Load().Name(fixture.Station) {
+			if a.Reason == records.ReasonUnsigned && a.Unit == b.Ledger.Policy.Load().Name(fixture.Station) {
 				out = append(out, a)
 			}
 		}

@@ -243,7 +243,7 @@ func (b *Responses) ringReport(ctx context.Context, r *domain.Record) error {
 		return nil
 	}
 	a := matter.ReportAlarm(r, e)
-	ring, err := b.app.Records.Get(a.ID())
+	ring, err := b.app.Records.Record(a.ID())
 	if errors.Is(err, errs.ErrNotFound) {
 		return b.app.Commands.RaiseAlarm(ctx, a)
 	}
@@ -276,7 +276,7 @@ func (b *Responses) RenewResponses(ctx context.Context) error {
 	}
 	var failed error
 	for _, h := range hits {
-		r, err := b.app.Records.Get(h.ID)
+		r, err := b.app.Records.Record(h.ID)
 		if err != nil || r.Definition == ref || r.Definition.Version > ref.Version || !b.app.Node.HoldsSeat(r.Custodian) || r.Import != "" {
 			failed = errors.Join(failed, err)
 			continue

@@ -22,7 +22,7 @@ func TestUnitToldByTelephone(t *testing.T) {
 	b.Advance(6 * time.Minute)
 	ringing := func() bool {
 		t.Helper()
-		if err := errors.Join(b.Supervise(ctx), b.Settled(ctx)); err != nil {
+		if err := errors.Join(b.Matters.Supervise(ctx), b.Ledger.Sync(ctx)); err != nil {
 			t.Fatal(err)
 		}
 		list, err := b.Alarms(b.People["duty"])
@@ -30,7 +30,7 @@ func TestUnitToldByTelephone(t *testing.T) {
 			t.Fatal(err)
 		}
 		for _, a := range list.Items {
-			if a.Reason == records.ReasonUnsigned && a.Unit == b.Policy.Load().Name(fixture.Station) {
+			if a.Reason == records.ReasonUnsigned && a.Unit == b.Ledger.Policy.Load().Name(fixture.Station) {
 				return true
 			}
 		}

@@ -205,7 +205,7 @@ func (f *service) inboxRows(_ context.Context, v *view.Viewer) ([]view.InboxRow,
 		if def, _, known := v.Policy.Kind(waits.kind); !known || !leads(v, def, waits.tenant) {
 			continue
 		}
-		r, err := f.app.Records.Get(waits.id)
+		r, err := f.app.Records.Record(waits.id)
 		if err != nil {
 			return nil, err
 		}

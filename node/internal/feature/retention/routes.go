@@ -113,7 +113,7 @@ func (f *service) proposal(ctx context.Context, v *view.Viewer) ([]envelope.Reco
 
 // read returns a matter's entry, or nil if it is not in the viewer's proposal.
 func (f *service) read(v *view.Viewer, id envelope.RecordID) (*entry, error) {
-	r, err := f.app.Records.Get(id)
+	r, err := f.app.Records.Record(id)
 	if err != nil {
 		return nil, err
 	}

@@ -26,7 +26,7 @@ func TestALargeReviewRepeatsNoWork(t *testing.T) {
 	other := filed(b, "permanent", nil)
 	goTo(b, 2032, time.January, 1)
 	lastLook := func() time.Time {
-		status := b.Added.Jobs.Status()
+		status := b.Ledger.Added.Jobs.Status()
 		return status[slices.IndexFunc(status, func(s jobs.Status) bool { return s.Name == "retention.look" })].LastSuccess
 	}
 	looked := lastLook()
@@ -43,13 +43,13 @@ func TestALargeReviewRepeatsNoWork(t *testing.T) {
 	}
 
 	lists := func(who string, want int) {
-		if list, err := b.Erasings(b.People[who]); err != nil || len(list.Items) != want {
+		if list, err := b.Views.Erasures(b.People[who]); err != nil || len(list.Items) != want {
 			t.Fatalf("%s is told of %d requests, want %d (%v)", who, len(list.Items), want, err)
 		}
 	}
 	for what, work := range map[string]func(){
 		"a bystander's inbox": func() { lists("station", 0) },
-		"the waiting week":    func() { fixture.Must(t, b.Added.Jobs.RunNow(t.Context(), "erasing.due")) },
+		"the waiting week":    func() { fixture.Must(t, b.Ledger.Added.Jobs.RunNow(t.Context(), "erasing.due")) },
 	} {
 		if n := testing.AllocsPerRun(20, work); int(n) >= 2*len(all) { // An index key takes one, and judging a request several.
 			t.Errorf("%s reads every request: %.0f allocations", what, n)
@@ -62,11 +62,11 @@ func TestALargeReviewRepeatsNoWork(t *testing.T) {
 	lists("deputy", 101)
 
 	b.Time.Add(matter.ErasingWait)
-	if fixture.Must(t, b.Added.Jobs.RunNow(t.Context(), "deadlines.check")); b.MustRecord(all[0].ID).Erased {
+	if fixture.Must(t, b.Ledger.Added.Jobs.RunNow(t.Context(), "deadlines.check")); b.MustRecord(all[0].ID).Erased {
 		t.Error("deadlines wait for the erasures")
 	}
 	walks := 0
-	b.Opts.Erasing = func(stage string) error {
+	b.Ledger.Opts.Erasing = func(stage string) error {
 		if stage == "frames" {
 			walks++
 		}
@@ -74,14 +74,14 @@ func TestALargeReviewRepeatsNoWork(t *testing.T) {
 	}
 	b.RunUntilIdle()
 	for _, r := range all {
-		if _, done, err := b.Store.Erased(r.ID); err != nil || !done {
+		if _, done, err := b.Ledger.Store.Erased(r.ID); err != nil || !done {
 			t.Fatalf("%s is not destroyed (%v)", r.Number, err)
 		}
-		if _, err := b.Open(r, r.Sealed[0]); !errors.Is(err, errs.ErrErased) {
+		if _, err := b.Ledger.Open(r, r.Sealed[0]); !errors.Is(err, errs.ErrErased) {
 			t.Fatalf("%s can still be decrypted: %v", r.Number, err)
 		}
 	}
-	entries, err := b.Storage.Audit.Read(audit.Filter{Action: "erase_done", Limit: 1000})
+	entries, err := b.Ledger.Storage.Audit.Read(audit.Filter{Action: "erase_done", Limit: 1000})
 	if err != nil || len(entries) != len(all) || walks != 1 {
 		t.Errorf("%d audit entries after %d walks through the journal (%v)", len(entries), walks, err)
 	}

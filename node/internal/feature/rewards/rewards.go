@@ -57,7 +57,7 @@ func New(a *app.App, reg *app.Registry) {
 			Summary: "The months of two years that are over; outside the centre those that were published"}, b.months),
 		route.New(route.Route{Right: route.Matters, Method: route.Get, Path: "/rewards/:month", ID: "getRewards",
 			Summary: "Who gets what for a month"}, about(b, (*month).show)),
-		b.app.Audit.Export("rewards",
+		b.app.Audit.Audited("rewards",
 			route.New(route.Route{Right: route.Reports, Method: route.Get, Path: "/rewards/:month/sheet", ID: "getRewardSheet",
 				Answers: route.MediaExcel, Summary: "The table for the treasury"}, about(b, (*month).workbook))),
 		route.New(route.Route{Right: route.Reports, Method: route.Post, Path: "/rewards/:month", ID: "stepRewards", Repeat: route.Answer,
@@ -87,7 +87,7 @@ func (m month) other(of report.Month) (_ *month, err error) {
 	sum := sha256.Sum256(records.KeyOf("fengqiao/rewards/1", m.home, of.String()))
 	id := envelope.RecordID(sum[:16])
 	m.of = of
-	if m.record, err = m.app.Records.Get(id); errors.Is(err, errs.ErrNotFound) {
+	if m.record, err = m.app.Records.Record(id); errors.Is(err, errs.ErrNotFound) {
 		m.record, err = &domain.Record{ID: id, State: stateNone}, nil
 	}
 	return &m, err

@@ -52,7 +52,7 @@ func TestRewardsFromReportToTreasury(t *testing.T) {
 	take("leader", "", rewards.RewardStep{Step: "strike", Matter: struck.ID.String(), Words: "重复"})
 	take("duty", "", rewards.RewardStep{Step: "draw", Tariff: &rewards.Tariff{Report: 1000, Cap: 1500, Budget: 2499}})
 	take("leader", "over_budget", publish)
-	hits, err := b.Store.Scan(records.KeyOf("k", "reward_list"), nil, false, 2)
+	hits, err := b.Ledger.Store.Scan(records.KeyOf("k", "reward_list"), nil, false, 2)
 	if err != nil || len(hits) != 1 {
 		t.Fatal(hits, err)
 	}

@@ -90,7 +90,7 @@ func (m *month) addChecks(lines []RewardLine) error {
 			continue
 		}
 		id, _ := envelope.ParseRecordID(lines[i].Matter) // What is none is not found.
-		switch r, err := m.app.Records.Get(id); {
+		switch r, err := m.app.Records.Record(id); {
 		case errors.Is(err, errs.ErrNotFound):
 			lines[i].Dossier = records.DossierUnfiled
 		case err != nil:

@@ -116,7 +116,7 @@ func (m *month) earned(others around) (out []*domain.Record, err error) {
 			}
 		}
 		for _, row := range slices.DeleteFunc(rows, func(row tally.Row) bool { return others.listed[row.ID.String()] }) {
-			record, err := m.app.Records.Get(row.ID)
+			record, err := m.app.Records.Record(row.ID)
 			if err != nil {
 				return err
 			}

@@ -217,7 +217,7 @@ func (d *dossiers) picture(c *route.Call, _ route.None) (route.File, error) {
 	if err != nil {
 		return route.File{}, err
 	}
-	return route.File{Body: picture}, d.app.Audit.Log(c.Caller.User,
+	return route.File{Body: picture}, d.app.Audit.AuditUser(c.Caller.User,
 		audit.Entry{Action: "import_view", ObjectKind: records.KindMediation, Result: "ok", Details: map[string]string{"sha256": w.Hash}})
 }
 
@@ -239,6 +239,7 @@ func (d *dossiers) discard(c *route.Call, in DossierIDs) (route.None, error) {
 	if err := d.remove(rows); err != nil {
 		return route.None{}, err
 	}
-	return route.None{}, d.app.Audit.Log(c.Caller.User, audit.Entry{Action: "import_discard", ObjectKind: records.KindMediation, Result: "ok",
-		Details: map[string]string{"rows": strconv.Itoa(len(rows))}})
+	return route.None{},
+		d.app.Audit.AuditUser(c.Caller.User, audit.Entry{Action: "import_discard", ObjectKind: records.KindMediation, Result: "ok",
+			Details: map[string]string{"rows": strconv.Itoa(len(rows))}})
 }

@@ -106,11 +106,11 @@ func (c clerk) bringConfirmed() []scans.WaitingDossier {
 
 func (c clerk) numbered(number string) *domain.Record {
 	c.Helper()
-	hits, err := c.box.Store.Scan(records.KeyOf("n", records.FoldNumber(number)), nil, false, 10)
+	hits, err := c.box.Ledger.Store.Scan(records.KeyOf("n", records.FoldNumber(number)), nil, false, 10)
 	if err != nil || len(hits) != 1 {
 		c.Fatalf("%d cases have the number %s: %v", len(hits), number, err)
 	}
-	r, err := c.box.Record(hits[0].ID)
+	r, err := c.box.Ledger.Record(hits[0].ID)
 	if err != nil {
 		c.Fatal(err)
 	}
@@ -132,7 +132,7 @@ func (c clerk) pagesOf(r *domain.Record) (names []string) {
 
 func (c clerk) storedScans() []string {
 	c.Helper()
-	found, err := filepath.Glob(filepath.Join(c.box.Opts.Dir, "waiting-dossiers", "*"))
+	found, err := filepath.Glob(filepath.Join(c.box.Ledger.Opts.Dir, "waiting-dossiers", "*"))
 	if err != nil {
 		c.Fatal(err)
 	}
@@ -168,7 +168,7 @@ func TestAFolderOfScansIsImportedOnceAtBothRulesLevels(t *testing.T) {
 			t.Fatalf("%+v still wait", rest)
 		}
 		r := c.numbered("〔2019〕枫调字第12号")
-		v, err := b.PlainValues(r, "title", "type", "moj_type", "accepted_on",
+		v, err := b.Lookup.PlainValues(r, "title", "type", "moj_type", "accepted_on",
 			"parties/1/name", "parties/1/role", "parties/2/role", "parties/2/kind")
 		want := "map[accepted_on:2019-03-05 moj_type:10 parties/1/name:王军 parties/1/role:applicant parties/2/kind:company " +
 			"parties/2/role:respondent title:劳动争议纠纷 type:07]"
@@ -228,7 +228,7 @@ func TestWaitingScansAreSealedGuardedAndRemoved(t *testing.T) {
 	scan := tiny("欧阳建国与王芳赡养纠纷.png", 5)
 	c.upload(scan)
 	w := c.waiting()[0]
-	if err := filepath.WalkDir(c.box.Opts.Dir, func(path string, e fs.DirEntry, err error) error {
+	if err := filepath.WalkDir(c.box.Ledger.Opts.Dir, func(path string, e fs.DirEntry, err error) error {
 		if err != nil || !e.Type().IsRegular() {
 			return err
 		}
@@ -264,7 +264,7 @@ func TestWaitingScansAreSealedGuardedAndRemoved(t *testing.T) {
 	if len(c.waiting())+len(c.storedScans()) > 0 {
 		t.Errorf("an upload that was cut off left %v", c.storedScans())
 	}
-	if err := os.WriteFile(filepath.Join(c.box.Opts.Dir, "waiting-dossiers", "LEFT"), []byte("by a crash"), 0o600); err != nil {
+	if err := os.WriteFile(filepath.Join(c.box.Ledger.Opts.Dir, "waiting-dossiers", "LEFT"), []byte("by a crash"), 0o600); err != nil {
 		t.Fatal(err)
 	}
 	c.box.Stop()
@@ -303,8 +303,8 @@ func TestAZipOfChineseWindowsStandsForAFolder(t *testing.T) {
 func (c clerk) putRow(tenant, id, row string) {
 	c.Helper()
 	key := []byte(tenant + "/" + id)
-	sealed := seal.Seal(seal.Derive(c.box.ID.BoxKey(), "waiting_dossiers"), []byte(row), key)
-	if err := c.box.Local.Put("waiting_dossiers", key, sealed, time.Time{}); err != nil {
+	sealed := seal.Seal(seal.Derive(c.box.Ledger.ID.BoxKey(), "waiting_dossiers"), []byte(row), key)
+	if err := c.box.Ledger.Local.Put("waiting_dossiers", key, sealed, time.Time{}); err != nil {
 		c.Fatal(err)
 	}
 }
@@ -415,7 +415,7 @@ func TestTheFirstPagesAreReadOnceAndProposed(t *testing.T) {
 	c.confirm(rows[1], rows[1].Values)
 	c.bringConfirmed()
 	r := c.numbered(d.Number) // No job has run since the import.
-	if summary, err := c.box.SummaryOf(r, r.Files[0]); err != nil || len(summary.Printed()) != 2 {
+	if summary, err := c.box.Files.Summary(r, r.Files[0]); err != nil || len(summary.Printed()) != 2 {
 		t.Errorf("the case has the reading %+v: %v", summary, err)
 	}
 }

@@ -20,7 +20,7 @@ const (
 )
 
 func (s *scans) noticeID(id envelope.RecordID) error {
-	r, err := s.app.Records.Get(id)
+	r, err := s.app.Records.Record(id)
 	if errors.Is(err, errs.ErrNotFound) {
 		return nil
 	}

@@ -43,7 +43,7 @@ func (c clerk) expectStates(r *domain.Record, waiting, unread int, states ...str
 	}) {
 		c.Errorf("the files are %+v, want %q: %v", shown.Files, states, err)
 	}
-	if w, u, err := c.box.ViewHooks.UnreadFiles(c.who); w != waiting || u != unread || err != nil {
+	if w, u, err := c.box.Views.ViewHooks.UnreadFiles(c.who); w != waiting || u != unread || err != nil {
 		c.Errorf("%d wait and %d are unread: %v", w, u, err)
 	}
 	if list := apptest.Call[scans.ScanProgress](c.box, "officer", "getScanProgress", "", nil).Unread; len(list) != waiting+unread {
@@ -57,7 +57,7 @@ func TestEveryFileEndsWithAState(t *testing.T) {
 		sample.File{Path: "a.amr", Data: []byte("#!AMR\n\x00")})
 	c.box.RunUntilIdle()
 	c.expectStates(r, 0, 1, "read", "unread", "")
-	if _, unread, err := c.box.ViewHooks.UnreadFiles(c.who); unread != 0 || err != nil {
+	if _, unread, err := c.box.Views.ViewHooks.UnreadFiles(c.who); unread != 0 || err != nil {
 		t.Errorf("somebody who may not open the files counts %d: %v", unread, err)
 	}
 }
@@ -66,7 +66,7 @@ func TestAFileBeyondTheTextOfOneRecordIsNamed(t *testing.T) {
 	c := newClerk(t)
 	r := c.attach(tiny("a.png", 1), sample.File{Path: "b.txt", Data: []byte("握手言和")})
 	long := scan.Reading{Version: scan.Version, Total: 1, Pages: []scan.Page{{Exact: strings.Repeat("a", view.MaxAttached+1)}}}
-	if err := c.box.KeepReading(r, records.FilesAsAttached(r)[0], long); err != nil {
+	if err := c.box.Files.KeepReading(r, records.FilesAsAttached(r)[0], long); err != nil {
 		t.Fatal(err)
 	}
 	c.box.RunUntilIdle()
@@ -94,11 +94,11 @@ func upgradeThreePages(t *testing.T, recognised int) {
 	for i := range recognised {
 		former.Pages[i].Lines, want[i] = []ocr.Line{{Text: "早先读过"}}, "早先读过"
 	}
-	if err := c.box.KeepReading(r, r.Files[0], former); err != nil {
+	if err := c.box.Files.KeepReading(r, r.Files[0], former); err != nil {
 		t.Fatal(err)
 	}
 	c.box.RunUntilIdle()
-	got, err := c.box.SummaryOf(r, r.Files[0])
+	got, err := c.box.Files.Summary(r, r.Files[0])
 	text := strings.Fields(strings.Join(got.Texts, " "))
 	if err != nil || got.Outdated() || got.State() != scan.StateRead ||
 		!slices.Equal(text, want) || got.Total != 3 || got.Plain[0] || got.Plain[1] != (recognised == 1) {

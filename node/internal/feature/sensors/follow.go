@@ -163,7 +163,7 @@ func (b *storms) followChanged(ctx context.Context, event *domain.Record) error 
 	}
 	b.mu.Lock()
 	defer b.mu.Unlock()
-	event, err := b.app.Records.Get(event.ID)
+	event, err := b.app.Records.Record(event.ID)
 	if err != nil {
 		return err
 	}

@@ -20,7 +20,7 @@ import (
 // storeWarning writes an official warning as 35a668dc did: an event with a note for each further message, and no state.
 func storeWarning(b *apptest.Box, title, colour string, notes ...string) {
 	b.T.Helper()
-	ctx, box, id := b.T.Context(), b.BoxCaller(), matter.NewRecordID()
+	ctx, box, id := b.T.Context(), b.Ledger.OwnCaller(), matter.NewRecordID()
 	_, err := intake.Of(b.Matters).TakeIn(ctx, box, intake.Report{ID: id, Kind: records.KindEvent, Step: integration.StepTakeIn,
 		Fields: members{"title": title, "content": title, "type": "07", "line": "hazard", "source": records.SourceSensor,
 			"scale": "01", "urgency": "normal", "warning": colour}})

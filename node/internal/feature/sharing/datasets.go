@@ -159,7 +159,8 @@ func (b *Sharing) export(c integration.Call, _ route.None) (route.File, error) {
 		return route.File{}, err
 	}
 	return route.File{Name: set.ID + b.integrations.Now().Format("-20060102.csv"), Body: file.Bytes()},
-		b.app.Audit.LogSystem(audit.Entry{Action: "dataset_fetch", ObjectKind: integration.KindSystem, Object: c.System.ID.String(), Result: "ok",
+		b.app.Audit.AuditSystem(audit.Entry{Action: "dataset_fetch", ObjectKind: integration.KindSystem, Object: c.System.ID.String(),
+			Result:  "ok",
 			Address: c.Address(), Details: map[string]string{"set": set.ID, "bytes": strconv.Itoa(file.Len())}})
 }
 

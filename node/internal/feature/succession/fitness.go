@@ -102,7 +102,7 @@ func (o *office) barred(w work, person string) (bool, error) {
 	if !domain.Accuses(w.def, w.Record) {
 		return false, nil
 	}
-	accused, err := o.app.Records.Accused(w.Record)
+	accused, err := o.app.Records.AccusedOf(w.Record)
 	return len(accused) == 0 || accused.Involves(o.p, w.Record, person), err
 }
 

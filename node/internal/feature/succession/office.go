@@ -57,7 +57,7 @@ func doesCasework(grants []domain.Grant) bool {
 
 // lostGrants returns the roles that a person once had.
 func (o *office) lostGrants(a *policy.Account) (lost []domain.Grant, err error) {
-	r, err := o.app.Records.Get(a.ID)
+	r, err := o.app.Records.Record(a.ID)
 	if err != nil {
 		return nil, err
 	}
@@ -95,7 +95,7 @@ func (o *office) mayHandOver(c policy.Caller, a *policy.Account) bool {
 
 // unfinished reads a record as work. It has no places if it is over.
 func (o *office) unfinished(id envelope.RecordID) (work, error) {
-	r, err := o.app.Records.Get(id)
+	r, err := o.app.Records.Record(id)
 	if err != nil {
 		return work{}, err
 	}

@@ -311,7 +311,7 @@ func TestAGridMovesWithItsTelephone(t *testing.T) {
 	expect := func(who, phone string) {
 		t.Helper()
 		now := b.MustRecord(r.ID)
-		if got, err := b.PlainValues(now, "phone"); err != nil || got["phone"] != phone || now.Text("account") != b.UserID(who) {
+		if got, err := b.Lookup.PlainValues(now, "phone"); err != nil || got["phone"] != phone || now.Text("account") != b.UserID(who) {
 			t.Errorf("want %s: %v %v", who, got, err)
 		}
 	}

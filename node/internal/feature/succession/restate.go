@@ -38,7 +38,7 @@ func (s *service) restate(ctx context.Context, by policy.Caller, r *domain.Recor
 	if !by.User.IsZero() {
 		op.Open[domain.InTargets] = []string{by.User.String(), s.app.Node.Policy().OfficeOf(by, r)}
 	}
-	err = s.app.Commands.Tx(ctx, func(t *matter.Turn) error {
+	err = s.app.Commands.Transact(ctx, func(t *matter.Turn) error {
 		now, err := t.Record(r.ID)
 		if err != nil {
 			return err

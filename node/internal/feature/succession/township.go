@@ -111,7 +111,7 @@ func (s *service) continueVillages(ctx context.Context, from, to string) error {
 		for above := p.ByCode[o.Parent]; parent == to && above != nil; above = p.ByCode[above.Parent] {
 			parent = cmp.Or(policy.Continuation(p, to, above.Code), to)
 		}
-		old, err := s.app.Records.Get(o.Record)
+		old, err := s.app.Records.Record(o.Record)
 		if err != nil {
 			return err
 		}
@@ -164,5 +164,5 @@ func (s *service) grantAsStandIn(ctx context.Context, p *policy.Policy, from str
 		slices.ContainsFunc(r.Appended, granted) {
 		return nil
 	}
-	return s.app.Commands.Tx(ctx, func(t *matter.Turn) error { return t.GrantContent(r, r.Custodian) })
+	return s.app.Commands.Transact(ctx, func(t *matter.Turn) error { return t.GrantContent(r, r.Custodian) })
 }

@@ -111,7 +111,7 @@ func (s *service) closeUnit(c *route.Call, by policy.Caller, from, to string) er
 	if named := policy.Successor(p, from); named != "" && named != to || policy.IsClosed(p, to) { // Another request came first.
 		return errNoHeir()
 	}
-	r, err := s.app.Records.Get(o.Record)
+	r, err := s.app.Records.Record(o.Record)
 	if err == nil && !o.Closed {
 		r, err = s.app.Commands.Step(c.Context, by, o.Record, "retire", "", matter.Input{Inputs: map[string]any{"reason": "merged"}})
 	}

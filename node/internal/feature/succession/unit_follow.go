@@ -97,7 +97,7 @@ func (s *service) finishMerger(ctx context.Context, from string) (failed error) 
 }
 
 func (s *service) followRecord(ctx context.Context, p *policy.Policy, from string, id envelope.RecordID) error {
-	r, err := s.app.Records.Get(id)
+	r, err := s.app.Records.Record(id)
 	if err != nil {
 		return err
 	}

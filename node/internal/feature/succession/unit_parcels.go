@@ -62,12 +62,12 @@ func (s *service) eachFound(p *policy.Policy, index []byte, visit func(lookup.Fo
 	if err := s.app.Records.Refresh(); err != nil {
 		return err
 	}
-	for hits := s.app.Records.Merge(false, index); ; {
+	for hits := s.app.Records.MergeIndexes(false, index); ; {
 		hit, more, err := hits.Next()
 		if err != nil || !more {
 			return err
 		}
-		r, err := s.app.Records.Get(hit.ID)
+		r, err := s.app.Records.Record(hit.ID)
 		if err != nil {
 			return err
 		}
@@ -257,7 +257,7 @@ func (s *service) unitsBelow(p *policy.Policy, from string) (all []parcel, err e
 }
 
 func (s *service) parcelFor(p *policy.Policy, id envelope.RecordID, sort string) (x parcel, err error) {
-	if x.Record, err = s.app.Records.Get(id); err == nil {
+	if x.Record, err = s.app.Records.Record(id); err == nil {
 		x.Def, _ = p.Definition(x.Record.Definition) // The kinds of the policy are always known.
 	}
 	x.sort = sort
@@ -304,7 +304,8 @@ func (s *service) unitAccounts(p *policy.Policy, from string) (all []parcel, err
 			if _, err := s.app.Commands.Step(ctx, by, account.ID, "grant", lookup.Version(x.Record), in); err != nil {
 				return err
 			}
-			return s.app.Audit.Log(by.User, audit.Entry{Action: "grant", ObjectKind: records.KindAccount, Object: account.ID.String(), Result: "ok"})
+			return s.app.Audit.AuditUser(by.User, audit.Entry{Action: "grant", ObjectKind: records.KindAccount, Object: account.ID.String(),
+				Result: "ok"})
 		}
 		all = append(all, x)
 	}

@@ -59,7 +59,7 @@ func (b twoVillages) merge(who, from, to string) succession.Succession {
 }
 
 func (b twoVillages) unit(code string) *domain.Record {
-	return b.MustRecord(b.Policy.Load().ByCode[code].Record)
+	return b.MustRecord(b.Ledger.Policy.Load().ByCode[code].Record)
 }
 
 func (b twoVillages) turn(step, code string) {
@@ -131,7 +131,7 @@ func TestMergedVillageHandsEverythingOver(t *testing.T) {
 		if holder := b.MustRecord(event.ID).Holder; b.Level() == 4 && holder != newVillage {
 			t.Errorf("after the roles have moved the event is at %s", holder)
 		}
-		if grants := b.Policy.Load().Accounts[b.People["cadre"].User].Grants; len(grants) != 1 || grants[0].Organisation != newVillage {
+		if grants := b.Ledger.Policy.Load().Accounts[b.People["cadre"].User].Grants; len(grants) != 1 || grants[0].Organisation != newVillage {
 			t.Errorf("the cadre has %v", grants)
 		}
 		if b.turn("restore", oldVillage); b.unit(oldVillage).Text("parent") != fixture.Fengqiao {
@@ -151,7 +151,7 @@ func TestWorkAtAClosedUnitWaitsInSight(t *testing.T) {
 
 		b.moveRolesByHand()
 		// The box stops right after the successor is named.
-		_, err := b.StepWith(t.Context(), b.BoxCaller(), b.unit(oldVillage).ID, records.StepRestate, "", matter.Input{},
+		_, err := b.Matters.StepWith(t.Context(), b.Ledger.OwnCaller(), b.unit(oldVillage).ID, records.StepRestate, "", matter.Input{},
 			map[string]any{domain.InTo: newVillage, "parent": newVillage})
 		if err != nil {
 			t.Fatal(err)
@@ -201,7 +201,7 @@ func TestGridsStayDuringAResponse(t *testing.T) {
 		b.merge("system", oldVillage, newVillage)
 		b.merge("security", oldVillage, "")
 		b.RunUntilIdle()
-		if b.unit(oldGrid).Text("parent") != oldVillage || len(b.Policy.Load().Accounts[b.People["cadre"].User].Grants) != 2 {
+		if b.unit(oldGrid).Text("parent") != oldVillage || len(b.Ledger.Policy.Load().Accounts[b.People["cadre"].User].Grants) != 2 {
 			t.Error("the village's people lost their place in the response")
 		}
 	})

@@ -16,7 +16,7 @@ import (
 )
 
 func (b twoVillages) moveRolesByHand() {
-	for id, account := range b.Policy.Load().Accounts {
+	for id, account := range b.Ledger.Policy.Load().Accounts {
 		if len(account.Grants) > 0 && account.Grants[0].Organisation == oldVillage {
 			grants := policy.GrantTexts([]domain.Grant{{Role: account.Grants[0].Role, Organisation: newVillage}})
 			b.Take("security", b.MustRecord(id), "grant", matter.Input{Fields: map[string]any{domain.FieldGrants: grants}})
@@ -62,7 +62,7 @@ func TestMergerStopsNobodyAtAFire(t *testing.T) {
 			b.Advance(time.Minute)
 			b.expectWords(b.merge(who, fixture.Station, newStation).Holdings, "照常办理", who == "system")
 			officer := b.People["station"]
-			officer.Grants = b.Policy.Load().Accounts[officer.User].Grants
+			officer.Grants = b.Ledger.Policy.Load().Accounts[officer.User].Grants
 			b.People["station"] = officer
 			b.expectWords(b.answer("station", "getInbox"), "不用再办", false)
 			b.expectWords(b.answer("duty", "getInbox"), "需电话联系", false)

@@ -21,7 +21,7 @@ type vacancy struct {
 
 // formerPosts returns the roles that a person no longer fills, each with the time at which it ended.
 func (o *office) formerPosts(a *policy.Account) (map[domain.Grant]int64, error) {
-	r, err := o.app.Records.Get(a.ID)
+	r, err := o.app.Records.Record(a.ID)
 	if err != nil {
 		return nil, err
 	}

@@ -83,7 +83,7 @@ func TestTheWorkOfAnEmptyDeskGoesUp(t *testing.T) {
 		b.Hire("night", domain.RoleDutyOfficer, fixture.Fengqiao)
 		shifts := []*domain.Record{b.shift(0), b.shift(1), b.shift(2)}
 		staff := func(n int) []api.User {
-			v := b.Viewer(b.People["leader"])
+			v := b.Views.For(b.People["leader"])
 			return roster.For(app.New(v.Box), v).Shift(b.MustRecord(shifts[n].ID)).Staff
 		}
 		report := b.NewEvent("station", "路灯不亮").ID.String()

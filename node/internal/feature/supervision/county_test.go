@@ -69,10 +69,10 @@ func TestTheCountyUrgesAndIsAnswered(t *testing.T) {
 	if _, said := open(top, "officer"); len(said) == 0 || said[len(said)-1] != "盖板已装好" {
 		t.Errorf("the county reads %q", said)
 	}
-	if err := a.Attend(ctx); err != nil {
+	if err := a.Matters.Attend(ctx); err != nil {
 		t.Fatal(err)
 	}
-	if leak, err := a.Record(leak.ID); err != nil {
+	if leak, err := a.Ledger.Record(leak.ID); err != nil {
 		t.Fatal(err)
 	} else {
 		a.Take("duty", leak, "accept", matter.Input{})

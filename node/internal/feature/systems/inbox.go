@@ -44,7 +44,7 @@ func (b *Systems) consentRows(_ context.Context, v *view.Viewer) (rows []view.In
 			!s.Reads() || s.Approved {
 			continue
 		}
-		r, err := b.app.Records.Get(s.ID)
+		r, err := b.app.Records.Record(s.ID)
 		if err != nil {
 			return rows, err
 		}

@@ -123,7 +123,7 @@ func (b *Systems) list(c *route.Call, _ route.None) (SystemList, error) {
 }
 
 func (b *Systems) show(c *route.Call, id envelope.RecordID) (out OtherSystem, err error) {
-	r, err := b.app.Records.Get(id) // first: a version is never newer than what is shown with it
+	r, err := b.app.Records.Record(id) // first: a version is never newer than what is shown with it
 	if err != nil {
 		return out, err
 	}
@@ -267,7 +267,8 @@ func (b *Systems) step(c integration.Call, step, seen, action string, fields map
 
 func (b *Systems) noted(c *route.Call, id envelope.RecordID, action string) error {
 	b.integrations.Changed()
-	return b.app.Audit.Log(c.Caller.User, audit.Entry{Action: action, ObjectKind: integration.KindSystem, Object: id.String(), Result: "ok",
+	return b.app.Audit.AuditUser(c.Caller.User, audit.Entry{Action: action, ObjectKind: integration.KindSystem, Object: id.String(),
+		Result:  "ok",
 		Address: c.Address()})
 }
 

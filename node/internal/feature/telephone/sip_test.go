@@ -46,7 +46,7 @@ func TestPanicInACallLeavesTheExtensionWorking(t *testing.T) {
 			}
 		}
 	}
-	if got := b.Added.Jobs.Panicked(); !slices.Equal(got, []string{"telephone.sip"}) {
+	if got := b.Ledger.Added.Jobs.Panicked(); !slices.Equal(got, []string{"telephone.sip"}) {
 		t.Errorf("the panic is reported as %v", got)
 	}
 }

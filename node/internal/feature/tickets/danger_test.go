@@ -50,7 +50,7 @@ func TestEachCryNeedsItsOwnAcknowledgementAndJudgement(t *testing.T) {
 	const table = "工单编号,标题,内容,是否保密\nA1,你好,厂房着火了，两个工人被困,\nA2,,有人落水,是\nA3,,路灯不亮,\n,,房子塌了，有人被埋,\n"
 	r := h.matter(h.file("3 0 0 1", table), 0)
 	h.file("0 0 3 1", table)
-	h.must(h.AcknowledgeAll(t.Context(), h.People["duty"], r.CreatedAt+1))
+	h.must(h.Matters.AcknowledgeAlarms(t.Context(), h.People["duty"], r.CreatedAt+1))
 	for i, alarm := range h.ringing(3) {
 		h.Take("duty", alarm, "acknowledge", matter.Input{})
 		h.ringing(2 - i)
@@ -114,7 +114,7 @@ func TestDeskCanReadTheCryThatItHears(t *testing.T) {
 	h.file("2 0 0 0", "工单编号,内容\nX1,有人落水\nX2,邻居家暴，有人落水\n")
 	dispute := h.NewDispute("共墙纠纷")
 	for range 2 {
-		_, err := intake.Of(h.Matters).Add(t.Context(), h.BoxCallerFor(dispute.Custodian), dispute,
+		_, err := intake.Of(h.Matters).Add(t.Context(), h.Ledger.SystemCaller(dispute.Custodian), dispute,
 			intake.Addition{Key: "more", Step: intake.StepToldMore, Texts: []string{"有人落水"}})
 		h.must(err)
 	}

@@ -300,7 +300,7 @@ func TestTextsAndLaterColumns(t *testing.T) {
 	}
 	long := strings.Repeat("楼下也被淹了", 600)
 	r := h.matter(h.file("1 0 0 0", table("1", long)), 0)
-	values, err := h.PlainValues(r, "content", "reporter_phone")
+	values, err := h.Lookup.PlainValues(r, "content", "reporter_phone")
 	if h.must(err); values["content"] != "水管 漏了\n三天" || values["reporter_phone"] != "13800000901" {
 		t.Errorf("%q", values)
 	}

@@ -75,7 +75,7 @@ func (b *Wall) watchedScene(c *route.Call) (*domain.Record, error) {
 	if err != nil || !b.inRoom(c, "") {
 		return nil, errs.ErrNotFound
 	}
-	r, err := b.app.Records.Get(id)
+	r, err := b.app.Records.Record(id)
 	if err != nil {
 		return nil, err
 	}
@@ -141,7 +141,7 @@ func (b *Wall) wallStill(c *route.Call, id envelope.RecordID, _ route.None) (rou
 	if err != nil {
 		return route.File{}, err
 	}
-	camera, err := b.app.Records.Get(id)
+	camera, err := b.app.Records.Record(id)
 	if err != nil {
 		return route.File{}, err
 	}
@@ -185,7 +185,8 @@ func (b *Wall) stillOf(c *route.Call, camera *domain.Record, none error) (route.
 }
 
 func (b *Wall) logLook(c *route.Call, camera envelope.RecordID, reason string, details map[string]string) error {
-	return b.app.Audit.Log(c.Caller.User, audit.Entry{Action: "open_picture", ObjectKind: kindCamera, Object: camera.String(), Result: "ok",
+	return b.app.Audit.AuditUser(c.Caller.User, audit.Entry{Action: "open_picture", ObjectKind: kindCamera, Object: camera.String(),
+		Result: "ok",
 		Reason: reason, Address: c.Address(), Details: details})
 }
 

@@ -42,7 +42,7 @@ func TestCountyWall(t *testing.T) {
 	c.Heal()
 	heard := top.Time.Millis() - int64(time.Hour/time.Millisecond)
 	reach := &fixture.Reach{Links: map[string]countylink.TenantLink{fixture.Fengqiao: {Heard: heard, Waits: 7}}}
-	top.ConnectReach(reach)
+	top.Ledger.ConnectReach(reach)
 	w := snapshot(top)
 	if w.Sections[0].Today.Open != 3 || w.section("event").Open[fixture.Fengqiao] != 3 {
 		t.Errorf("the county counts %+v", w.Sections[0])

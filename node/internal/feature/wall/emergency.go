@@ -65,7 +65,7 @@ func (v *wallView) responses() (out []lookup.Found, err error) {
 		return nil, err
 	}
 	for _, h := range hits {
-		r, err := v.app.Records.Get(h.ID)
+		r, err := v.app.Records.Record(h.ID)
 		if err != nil {
 			return nil, err
 		}

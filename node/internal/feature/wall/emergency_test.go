@@ -68,7 +68,7 @@ func TestFiveNumbersAreRead(t *testing.T) {
 	for where, counts := range read {
 		by := "村支书老王"
 		if where == "wall" {
-			by = b.Policy.Load().Name(fixture.Fengqiao)
+			by = b.Ledger.Policy.Load().Name(fixture.Fengqiao)
 		}
 		if counts == nil || counts.At != entered || counts.By != by || len(counts.People) != 5 || counts.People[0].N == nil ||
 			*counts.People[0].N != 120 || counts.People[1].N != nil || *counts.People[3].N != 1 || counts.Housed != 112 || counts.Room != 88 {

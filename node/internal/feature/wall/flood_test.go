@@ -22,7 +22,7 @@ func TestFloodOfAlarms(t *testing.T) {
 	many := scale.Pick[int64](2_000, 10_000)
 	b, ctx := apptest.New(t), context.Background()
 	desk := b.People["duty"]
-	if err := b.Raise(ctx, matter.Alarm{Reason: "emergency", Level: 1}); err != nil {
+	if err := b.Matters.RaiseAlarm(ctx, matter.Alarm{Reason: "emergency", Level: 1}); err != nil {
 		t.Fatal(err)
 	}
 	flood := func(from, to int64) {
@@ -30,7 +30,7 @@ func TestFloodOfAlarms(t *testing.T) {
 		for worker := range int64(64) {
 			all.Go(func() {
 				for i := from + worker; i < to; i += 64 {
-					if err := b.Raise(ctx, matter.Alarm{Reason: "red_card", Level: 2, Round: i}); err != nil {
+					if err := b.Matters.RaiseAlarm(ctx, matter.Alarm{Reason: "red_card", Level: 2, Round: i}); err != nil {
 						t.Error(err)
 					}
 				}
@@ -40,7 +40,7 @@ func TestFloodOfAlarms(t *testing.T) {
 	}
 	flood(0, many-1)
 	b.Advance(time.Minute)
-	if err := b.Raise(ctx, matter.Alarm{Reason: "disk", Level: 2, Round: many}); err != nil {
+	if err := b.Matters.RaiseAlarm(ctx, matter.Alarm{Reason: "disk", Level: 2, Round: many}); err != nil {
 		t.Fatal(err)
 	}
 	shown := func(when string, raised int64) (api.WallSnapshot, api.AlarmList) {
@@ -63,7 +63,7 @@ func TestFloodOfAlarms(t *testing.T) {
 		t.Errorf("first stand %+v and %+v", w.Alarms[:2], l.Items[:2])
 	}
 	acknowledge := func() {
-		if err := b.AcknowledgeAll(ctx, desk, l.AsOf); err != nil {
+		if err := b.Matters.AcknowledgeAlarms(ctx, desk, l.AsOf); err != nil {
 			t.Error(err)
 		}
 	}

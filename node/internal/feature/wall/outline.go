@@ -36,7 +36,7 @@ func (b *Wall) outlineID() envelope.RecordID {
 // outline gives the record and the step that brought the outlines in force;
 // nil when there are none.
 func (b *Wall) outline() (*domain.Record, *domain.Entry, error) {
-	r, err := b.app.Records.Get(b.outlineID())
+	r, err := b.app.Records.Record(b.outlineID())
 	if errors.Is(err, errs.ErrNotFound) || err == nil && r.State != "active" {
 		return nil, nil, nil
 	}
@@ -100,7 +100,7 @@ func (b *Wall) ImportOutlines(ctx context.Context, c policy.Caller, data []byte)
 	}
 	c.Key = "" // three steps; importing the same file twice does no harm
 	id := b.outlineID()
-	if _, err := b.app.Records.Get(id); errors.Is(err, errs.ErrNotFound) {
+	if _, err := b.app.Records.Record(id); errors.Is(err, errs.ErrNotFound) {
 		_, err = b.app.Commands.CreateWith(ctx, c, id, records.KindOutline, "", matter.Input{}, nil)
 		if err != nil {
 			return api.Outlines{}, err

@@ -175,7 +175,7 @@ func (v *wallView) custodianOf(id envelope.RecordID, known map[envelope.RecordID
 	if custodian, read := known[id]; read {
 		return custodian, nil
 	}
-	r, err := v.app.Records.Get(id)
+	r, err := v.app.Records.Record(id)
 	if err != nil {
 		return "", err
 	}

@@ -58,7 +58,7 @@ func TestOverviewOpensItsRows(t *testing.T) {
 	}
 	for _, box := range []*apptest.Box{a, b, top} {
 		box.Time.Add(40 * 24 * time.Hour)
-		if err := box.Supervise(context.Background()); err != nil {
+		if err := box.Matters.Supervise(context.Background()); err != nil {
 			t.Fatal(err)
 		}
 	}
@@ -66,7 +66,8 @@ func TestOverviewOpensItsRows(t *testing.T) {
 	a.Take("duty", today, "reject", matter.Input{Inputs: map[string]any{"reason": a.FirstCode("reject_reason")}, Note: "不属实"})
 	a.ReportHere("井盖松动")
 	c.Heal()
-	top.ConnectReach(&fixture.Reach{Links: map[string]countylink.TenantLink{fixture.Fengqiao: {Live: true}, fixture.Diankou: {Live: true}}})
+	top.Ledger.ConnectReach(&fixture.Reach{Links: map[string]countylink.TenantLink{fixture.Fengqiao: {Live: true},
+		fixture.Diankou: {Live: true}}})
 	whole := overview(top, "officer", "")
 	if whole.Sum != (api.WallToday{Reported: 2, Closed: 1, Open: 7, Overdue: 6}) || whole.Yellow+whole.Red != 6 ||
 		len(whole.Silent)+len(whole.Missing) != 0 {
@@ -129,8 +130,8 @@ func TestOverviewNamesWhoIsMissing(t *testing.T) {
 	a.ReportHere("水渠盖板缺失")
 	c.Heal()
 	heard := top.Time.Millis() - int64(time.Hour/time.Millisecond)
-	top.ConnectReach(&fixture.Reach{Links: map[string]countylink.TenantLink{fixture.Fengqiao: {Heard: heard}}})
-	name, gap := top.Policy.Load().Name(fixture.Fengqiao), top.Policy.Load().Name(fixture.Diankou)
+	top.Ledger.ConnectReach(&fixture.Reach{Links: map[string]countylink.TenantLink{fixture.Fengqiao: {Heard: heard}}})
+	name, gap := top.Ledger.Policy.Load().Name(fixture.Fengqiao), top.Ledger.Policy.Load().Name(fixture.Diankou)
 	o := overview(top, "officer", "")
 	if o.AsOf != heard || !slices.Equal(o.Silent, []string{name}) || !slices.Equal(o.Missing, []string{gap}) || o.Places[1].Open != nil ||
 		*o.Places[2].Open != 1 {
@@ -240,11 +241,12 @@ func TestFiguresAndTheirRows(t *testing.T) {
 	file(nil)
 	a.Time.Add(40 * 24 * time.Hour)
 	top.Time.Add(time.Duration(a.Time.Millis()-top.Time.Millis()) * time.Millisecond)
-	if err := a.Supervise(context.Background()); err != nil {
+	if err := a.Matters.Supervise(context.Background()); err != nil {
 		t.Fatal(err)
 	}
 	c.Heal()
-	top.ConnectReach(&fixture.Reach{Links: map[string]countylink.TenantLink{fixture.Fengqiao: {Live: true}, fixture.Diankou: {Live: true}}})
+	top.Ledger.ConnectReach(&fixture.Reach{Links: map[string]countylink.TenantLink{fixture.Fengqiao: {Live: true},
+		fixture.Diankou: {Live: true}}})
 	if o := overview(top, "officer", ""); o.Emergency != 2 || o.Sum.Open != 3 || o.Sum.Overdue != 3 || o.Red != 3 {
 		t.Errorf("%+v", o)
 	}
@@ -261,7 +263,7 @@ func TestFiguresAndTheirRows(t *testing.T) {
 	check(a, "leader", "")
 
 	for _, f := range all(top, "officer", view.Query{Town: fixture.Fengqiao, Open: true}) {
-		row, err := top.Viewer(top.People["officer"]).Row(f)
+		row, err := top.Views.For(top.People["officer"]).Row(f)
 		if err != nil {
 			t.Fatal(err)
 		}

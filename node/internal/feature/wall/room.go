@@ -86,7 +86,7 @@ func (v *wallView) addScene(out *api.WallIncident, r *domain.Record) (err error)
 }
 
 func (v *viewer) pictureOf(id envelope.RecordID) (*domain.Record, domain.File, error) {
-	r, err := v.app.Records.Get(id)
+	r, err := v.app.Records.Record(id)
 	if err != nil {
 		return nil, domain.File{}, err
 	}
@@ -112,7 +112,7 @@ func (b *Wall) picture(c *route.Call, _ route.None) (out route.File, err error) 
 		return out, err
 	}
 	d, _ := b.displayOf(c.Display())
-	err = b.app.Audit.Log(c.Caller.User, audit.Entry{Action: "open_file", ObjectKind: r.Definition.ID, Object: id.String(), Result: "ok",
+	err = b.app.Audit.AuditUser(c.Caller.User, audit.Entry{Action: "open_file", ObjectKind: r.Definition.ID, Object: id.String(), Result: "ok",
 		Address: c.Address(), Details: map[string]string{"display": d.Name}})
 	if err != nil {
 		return out, err

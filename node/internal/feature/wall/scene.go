@@ -62,7 +62,7 @@ func (b *Wall) followsRestricted(r *domain.Record) (bool, error) {
 		if r.Definition.ID != records.KindIncident || l.Relation != "follows" {
 			continue
 		}
-		event, err := b.app.Records.Get(l.Record)
+		event, err := b.app.Records.Record(l.Record)
 		if errors.Is(err, errs.ErrNotFound) {
 			continue
 		}

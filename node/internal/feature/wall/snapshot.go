@@ -342,7 +342,7 @@ func (v *wallView) addOverdue(s *api.WallSection, tenant string) error {
 		if ledger.DueOfKey(h.Key) > v.view.Now {
 			break
 		}
-		r, err := v.app.Records.Get(h.ID)
+		r, err := v.app.Records.Record(h.ID)
 		if err != nil {
 			return err
 		}
@@ -440,7 +440,7 @@ func (v *wallView) wallLive(w *api.WallSnapshot) error {
 		if len(w.Live) == WallRows {
 			break
 		}
-		r, err := v.app.Records.Get(h.ID)
+		r, err := v.app.Records.Record(h.ID)
 		if err != nil {
 			return err
 		}
@@ -587,7 +587,7 @@ func (v *viewer) alarmsIn(state string) ([]*domain.Record, error) {
 	}
 	out := make([]*domain.Record, len(hits))
 	for i, h := range hits {
-		if out[i], err = v.app.Records.Get(h.ID); err != nil {
+		if out[i], err = v.app.Records.Record(h.ID); err != nil {
 			return nil, err
 		}
 	}
@@ -601,7 +601,7 @@ func (v *viewer) sourceOf(alarm *domain.Record) (*domain.Record, *domain.Definit
 	if err != nil {
 		return nil, nil, nil
 	}
-	r, err := v.app.Records.Get(id)
+	r, err := v.app.Records.Record(id)
 	if err != nil {
 		return nil, nil, err
 	}

@@ -45,7 +45,7 @@ func (v *wallView) wallTopics(w *api.WallSnapshot) error {
 // topicOf returns the topic of an ordinary event. Other kinds have none, nor has an event that may yet have to be restricted,
 // or an emergency whose scene is kept off the wall.
 func (v *wallView) topicOf(id envelope.RecordID) (none topic.Topic, err error) {
-	r, err := v.app.Records.Get(id)
+	r, err := v.app.Records.Record(id)
 	if err != nil || r.Definition.ID != "event" || r.Text("type") == specialGroups || deskWord(r) == records.MarkOffWall {
 		return none, err
 	}

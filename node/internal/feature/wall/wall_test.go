@@ -137,7 +137,7 @@ func TestWallAlarm(t *testing.T) {
 	if w = snapshot(b); len(w.Live) != 0 || w.Alarms[0].VillageName != "" || w.Alarms[0].TypeText != "" {
 		t.Errorf("restricted: %+v %+v", w.Live, w.Alarms)
 	}
-	alarm, err := b.Record(matter.Alarm{Reason: "emergency", Record: r.ID}.ID())
+	alarm, err := b.Ledger.Record(matter.Alarm{Reason: "emergency", Record: r.ID}.ID())
 	if err != nil {
 		t.Fatal(err)
 	}

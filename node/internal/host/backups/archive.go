@@ -24,7 +24,7 @@ type Archivist struct {
 
 // New returns the archivist of a box that runs the given release.
 func New(box *assembly.Box, version string) Archivist {
-	return Archivist{box, version, time.Now, box.Storage.Space.Free}
+	return Archivist{box, version, time.Now, box.Ledger.Storage.Space.Free}
 }
 
 // Ready implements upkeep.Archivist.
@@ -42,7 +42,7 @@ func (a Archivist) Plan() (control.ArchivePlan, error) {
 
 // Archive writes an archive of a box, which works on meanwhile.
 func (a Archivist) Archive(ctx context.Context, w io.Writer) (err error) {
-	complete := a.box.BeginBackup()
+	complete := a.box.Custody.BeginBackup()
 	parts, release, err := a.box.System.Upkeep.Snapshot()
 	if err != nil {
 		return err
@@ -55,7 +55,7 @@ func (a Archivist) Archive(ctx context.Context, w io.Writer) (err error) {
 	if err := backup.Write(ctx, w, h, members(parts), nil); err != nil {
 		return err
 	}
-	return errors.Join(a.box.NoteBackup(backup.Name(h)), complete())
+	return errors.Join(a.box.Custody.NoteBackup(backup.Name(h)), complete())
 }
 
 // errNoRecipient means that the box was never founded with an emergency
@@ -80,8 +80,8 @@ const overhead = 1 << 10
 
 func (a Archivist) header(parts []upkeep.Part) (backup.Header, error) {
 	h := backup.Header{
-		Box:          a.box.Origin(),
-		Organisation: a.box.Organisation(),
+		Box:          a.box.Ledger.Origin(),
+		Organisation: a.box.Ledger.Organisation(),
 		Created:      a.now().UTC().Truncate(time.Second),
 		Recipient:    a.box.System.Upkeep.Recipient(),
 		Version:      a.version,

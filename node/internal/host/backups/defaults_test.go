@@ -38,7 +38,7 @@ func newNightBox(t *testing.T) *nightBox {
 	key, err := age.GenerateX25519Identity()
 	fixture.Must(t, err)
 	b := connect(t, apptest.New(t), key.String())
-	fixture.Must(t, b.ID.SetRecipient(key.Recipient().String()))
+	fixture.Must(t, b.Ledger.ID.SetRecipient(key.Recipient().String()))
 	return b
 }
 
@@ -55,7 +55,7 @@ func connect(t *testing.T, box *apptest.Box, key string) *nightBox {
 	}
 	b.System.Upkeep.ConnectArchivist(a)
 	b.System.Upkeep.ConnectLabelledDrive(func() string { return b.drive })
-	b.Lifecycle.Started = b.Lifecycle.Started.Add(-time.Hour)
+	b.Ledger.Lifecycle.Started = b.Ledger.Lifecycle.Started.Add(-time.Hour)
 	return b
 }
 
@@ -80,7 +80,7 @@ func (b *nightBox) in(dir string) []backup.Found {
 func (b *nightBox) local() []backup.Found { return b.in(filepath.Join(b.Dir, upkeep.LocalBackups)) }
 
 func (b *nightBox) warns() bool {
-	line, _ := b.Standing()
+	line, _ := b.Views.Standing()
 	return strings.Contains(line.ZH, "备份异常")
 }
 
@@ -100,7 +100,7 @@ func TestBoxWithoutDriveKeepsAFewArchivesThatDoNotCount(t *testing.T) {
 	if b.after(time.Hour); len(b.local()) != 0 {
 		t.Error("an archive was made before the first night")
 	}
-	end := b.JournalEnd()
+	end := b.Custody.JournalEnd()
 	for night := 1; night <= 5; night++ {
 		b.after(day)
 		n := b.after(time.Hour)
@@ -108,14 +108,14 @@ func TestBoxWithoutDriveKeepsAFewArchivesThatDoNotCount(t *testing.T) {
 			t.Fatalf("night %d: %d archives, %+v", night, len(b.local()), n)
 		}
 	}
-	last, err := b.LastBackup()
+	last, err := b.Custody.LastBackup()
 	fixture.Must(t, err)
-	released, err := b.InBackup(end)
+	released, err := b.Custody.InBackup(end)
 	fixture.Must(t, err)
 	if last != 0 || released || !b.warns() || b.System.Upkeep.NightlyWorks() {
 		t.Errorf("they count: last backup %d, the portal is released %t, warning %t", last, released, b.warns())
 	}
-	if known, err := b.Archives(); err != nil || len(known) != localKept {
+	if known, err := b.Custody.Archives(); err != nil || len(known) != localKept {
 		t.Errorf("an erasure would name %v, %v", known, err)
 	}
 
@@ -143,12 +143,12 @@ func TestBackupThatWasOffIsMade(t *testing.T) {
 func TestBoxWithoutSheetBeginsOnceItHasOne(t *testing.T) {
 	t.Parallel()
 	b := newNightBox(t)
-	recipient := b.ID.Recipient()
-	fixture.Must(t, b.ID.SetRecipient(""))
+	recipient := b.Ledger.ID.Recipient()
+	fixture.Must(t, b.Ledger.ID.SetRecipient(""))
 	if n := b.after(2 * day); n.OK || !strings.Contains(n.Text, "new-sheet") || !b.warns() || b.System.Upkeep.HurryNightly() == nil {
 		t.Errorf("%+v", n)
 	}
-	fixture.Must(t, b.ID.SetRecipient(recipient))
+	fixture.Must(t, b.Ledger.ID.SetRecipient(recipient))
 	if n := b.after(time.Minute); len(b.local()) != 1 {
 		t.Errorf("%+v", n)
 	}
@@ -186,11 +186,11 @@ func TestLabelledDriveIsUsedAndMissed(t *testing.T) {
 	b, drive := newNightBox(t), t.TempDir()
 	b.after(2 * day)
 	b.drive = drive
-	end := b.JournalEnd()
+	end := b.Custody.JournalEnd()
 	if n := b.after(time.Minute); !n.OK || n.Where != drive || len(b.in(drive)) != 1 || b.warns() {
 		t.Fatalf("plugged in: %+v", n)
 	}
-	if released, err := b.InBackup(end); err != nil || !released || !b.System.Upkeep.NightlyWorks() {
+	if released, err := b.Custody.InBackup(end); err != nil || !released || !b.System.Upkeep.NightlyWorks() {
 		t.Errorf("released %t, %v", released, err)
 	}
 	b.drive = ""
@@ -240,7 +240,7 @@ func TestDriveOfAnotherOrganisationIsLeftAlone(t *testing.T) {
 	t.Parallel()
 	b := newNightBox(t)
 	b.drive = t.TempDir()
-	h := backup.Header{Box: "another", Organisation: "330681999", Recipient: b.ID.Recipient()}
+	h := backup.Header{Box: "another", Organisation: "330681999", Recipient: b.Ledger.ID.Recipient()}
 	write := func(w io.Writer) error { return backup.Write(t.Context(), w, h, nil, nil) }
 	fixture.Must(t, backup.Save(filepath.Join(b.drive, backup.Name(h)), write))
 	n := b.after(time.Minute)

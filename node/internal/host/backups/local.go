@@ -28,11 +28,13 @@ const (
 	lastReserve = 1 << 30
 )
 
-func (a Archivist) localDir() string { return filepath.Join(a.box.Opts.Dir, upkeep.LocalBackups) }
+func (a Archivist) localDir() string {
+	return filepath.Join(a.box.Ledger.Opts.Dir, upkeep.LocalBackups)
+}
 
 // reserve is the free space that archives leave on the box's own disk.
 func (a Archivist) reserve() int64 {
-	if a.box.IsCounty(a.box.Organisation()) {
+	if a.box.Lookup.IsCounty(a.box.Ledger.Organisation()) {
 		return countyReserve
 	}
 	return diskspace.LowFree
@@ -48,9 +50,9 @@ func (a Archivist) MakeLocal(ctx context.Context) (string, int64, error) {
 	if err != nil {
 		return "", 0, targetError(dir, err)
 	}
-	now, _ := a.box.Clock.Now()
+	now, _ := a.box.Ledger.Clock.Now()
 	dated := os.Chtimes(filepath.Join(dir, name), time.Time{}, time.UnixMilli(now)) // It expires by the box's clock.
-	return name, size, targetError(dir, errors.Join(dated, a.box.NoteArchive(name), a.TidyLocal(name)))
+	return name, size, targetError(dir, errors.Join(dated, a.box.Custody.NoteArchive(name), a.TidyLocal(name)))
 }
 
 // makeLocalRoom removes older archives if a new one then fits. The newest stays, and so do all from before a damage.
@@ -94,7 +96,7 @@ func (a Archivist) TidyLocal(newest string) error {
 	} else if newest != "" && filepath.Base(all[len(all)-1].Path) != newest {
 		life = localAfterDrive
 	}
-	now, quality := a.box.Clock.Now()
+	now, quality := a.box.Ledger.Clock.Now()
 	var old []backup.Found
 	for i, f := range all {
 		left := len(all) - i

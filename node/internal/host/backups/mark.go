@@ -18,7 +18,7 @@ import (
 // mark is the file by which a target is known again. Where a stick lost its
 // mount, or another one was put in, it is missing.
 func (a Archivist) mark(dir string) string {
-	return filepath.Join(dir, fmt.Sprintf("fengqiao-%.12s.txt", a.box.Origin()))
+	return filepath.Join(dir, fmt.Sprintf("fengqiao-%.12s.txt", a.box.Ledger.Origin()))
 }
 
 // markText is followed by the box's data directory, which tells a box from a restored copy of it on the same machine.
@@ -34,7 +34,7 @@ func (a Archivist) Take(dir string) error {
 	if err := a.Ready(); err != nil {
 		return err
 	}
-	data, err := filepath.Abs(a.box.Opts.Dir)
+	data, err := filepath.Abs(a.box.Ledger.Opts.Dir)
 	if err != nil {
 		return err
 	}
@@ -58,7 +58,7 @@ func (a Archivist) claim(d upkeep.Drive) error {
 	if !filepath.IsAbs(markedBy) || errors.Is(err, fs.ErrNotExist) { // This box succeeds the one that marked it.
 		return a.Take(d.Dir)
 	}
-	ours, failed := os.Stat(filepath.Join(a.box.Opts.Dir, "identity"))
+	ours, failed := os.Stat(filepath.Join(a.box.Ledger.Opts.Dir, "identity"))
 	if failed != nil || err == nil && os.SameFile(ours, theirs) {
 		return failed
 	}
@@ -76,7 +76,7 @@ func (a Archivist) claimUnmarked(d upkeep.Drive) error {
 		return err
 	}
 	for _, f := range all {
-		if f.Header.Organisation != a.box.Organisation() {
+		if f.Header.Organisation != a.box.Ledger.Organisation() {
 			return ofAnotherBox(d.Dir, f.Header.Organisation)
 		}
 	}

@@ -25,12 +25,12 @@ func (a Archivist) Make(ctx context.Context, to upkeep.Drive) (string, int64, er
 	if err := a.claim(to); err != nil {
 		return "", 0, targetError(to.Dir, err)
 	}
-	complete := a.box.BeginBackup()
+	complete := a.box.Custody.BeginBackup()
 	name, size, err := a.write(ctx, to.Dir, a.mark(to.Dir)+partial, func(size int64) error { return backup.Room(to.Dir, size) })
 	if err != nil {
 		return "", 0, targetError(to.Dir, err)
 	}
-	return name, size, targetError(to.Dir, errors.Join(a.box.NoteBackup(name), complete(), a.tidy(to, name)))
+	return name, size, targetError(to.Dir, errors.Join(a.box.Custody.NoteBackup(name), complete(), a.tidy(to, name)))
 }
 
 const partial = ".partial"
@@ -83,7 +83,7 @@ func (a Archivist) tidy(d upkeep.Drive, last string) error {
 	if err != nil {
 		return untidy(d.Dir, err)
 	}
-	known, err := a.box.Archives()
+	known, err := a.box.Custody.Archives()
 	if err != nil {
 		return err
 	}
@@ -93,7 +93,7 @@ func (a Archivist) tidy(d upkeep.Drive, last string) error {
 			return !slices.ContainsFunc(known, func(k custody.Archive) bool { return k.Name == filepath.Base(f.Path) && k.At >= d.OwnSince })
 		})
 	}
-	old := backup.Surplus(counted, a.box.Origin(), d.Keep, last)
+	old := backup.Surplus(counted, a.box.Ledger.Origin(), d.Keep, last)
 	for _, f := range a.expired(all) {
 		if filepath.Base(f.Path) != last && !slices.ContainsFunc(old, func(o backup.Found) bool { return o.Path == f.Path }) {
 			old = append(old, f)
@@ -110,7 +110,7 @@ func (a Archivist) remove(old []backup.Found) error {
 	if err := backup.Remove(old); err != nil || len(old) == 0 {
 		return err
 	}
-	known, err := a.box.Archives()
+	known, err := a.box.Custody.Archives()
 	if err != nil {
 		return err
 	}
@@ -120,19 +120,19 @@ func (a Archivist) remove(old []backup.Found) error {
 			gone = append(gone, name)
 		}
 	}
-	return a.box.NoteArchivesGone(gone)
+	return a.box.Custody.NoteArchivesGone(gone)
 }
 
 // expired picks the archives that have outlived their time. Their age is counted to the night after the second newest, so that
 // neither a long interruption nor one night with a wrong clock leaves the box with a single archive.
 func (a Archivist) expired(all []backup.Found) []backup.Found {
-	own := slices.DeleteFunc(slices.Clone(all), func(f backup.Found) bool { return f.Header.Box != a.box.Origin() })
-	now, quality := a.box.Clock.Now()
+	own := slices.DeleteFunc(slices.Clone(all), func(f backup.Found) bool { return f.Header.Box != a.box.Ledger.Origin() })
+	now, quality := a.box.Ledger.Clock.Now()
 	if len(own) < 2 || quality != envelope.TimeSet && quality != envelope.TimeSynced {
 		return nil
 	}
 	from := min(now, own[len(own)-2].Header.Created.AddDate(0, 0, 1).UnixMilli())
-	return backup.Expired(all, a.box.Origin(), time.UnixMilli(from).Add(-custody.ArchiveLife))
+	return backup.Expired(all, a.box.Ledger.Origin(), time.UnixMilli(from).Add(-custody.ArchiveLife))
 }
 
 func untidy(dir string, err error) error {

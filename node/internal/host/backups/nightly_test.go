@@ -25,7 +25,7 @@ func TestNightlyArchivesGoByAge(t *testing.T) {
 	// After a long interruption, the old archives stay until there are two new ones.
 	for i, night := range []struct{ after, left int }{{0, 1}, {178, 2}, {1, 3}, {2, 4}, {1, 4}, {400, 5}, {1, 2}} {
 		b.Time.Add(time.Duration(night.after) * 24 * time.Hour)
-		h := backup.Header{Box: b.Origin(), Organisation: b.Organisation(), Created: time.UnixMilli(b.Time.Millis()),
+		h := backup.Header{Box: b.Ledger.Origin(), Organisation: b.Organisation(), Created: time.UnixMilli(b.Time.Millis()),
 			Recipient: key.Recipient().String()}
 		name := fmt.Sprint(i, backup.Suffix)
 		write := func(w io.Writer) error { return backup.Write(t.Context(), w, h, nil, nil) }
@@ -49,9 +49,9 @@ func TestBoxWithoutAnyBackupIsNotWell(t *testing.T) {
 		if err := b.System.Upkeep.WatchNightly(t.Context()); err != nil {
 			t.Fatal(err)
 		}
-		if line, well := b.Standing(); well != justStarted || strings.Contains(line.ZH, "备份异常") == justStarted {
+		if line, well := b.Views.Standing(); well != justStarted || strings.Contains(line.ZH, "备份异常") == justStarted {
 			t.Errorf("just started %v: %s", justStarted, line.ZH)
 		}
-		b.Lifecycle.Started = b.Lifecycle.Started.Add(-15 * time.Minute)
+		b.Ledger.Lifecycle.Started = b.Ledger.Lifecycle.Started.Add(-15 * time.Minute)
 	}
 }

@@ -65,7 +65,7 @@ func madeAt(name string) (organisation string, made time.Time) {
 // serve takes a copy from another member, if this box has the county's seat.
 func (k *Keeper) serve(_ context.Context, from envelope.Hash, conn net.Conn) {
 	m := k.county.Member()
-	if m == nil || !m.Order().Governs(k.box.OriginHash()) {
+	if m == nil || !m.Order().Governs(k.box.Ledger.OriginHash()) {
 		return
 	}
 	if _, busy := k.arriving.LoadOrStore(from, true); busy {
@@ -74,7 +74,7 @@ func (k *Keeper) serve(_ context.Context, from envelope.Hash, conn net.Conn) {
 	defer k.arriving.Delete(from)
 	member, _ := m.Order().Member(from)
 	if err := k.take(from, member.Box.Organisation, conn); err != nil {
-		k.box.Log.Info("a township's archive did not arrive whole", "organisation", member.Box.Organisation, "err", err)
+		k.box.Ledger.Log.Info("a township's archive did not arrive whole", "organisation", member.Box.Organisation, "err", err)
 	}
 }
 
@@ -84,7 +84,7 @@ func (k *Keeper) take(from envelope.Hash, organisation string, conn net.Conn) (e
 	if err := readJSONLine(in, &offer); err != nil {
 		return err
 	}
-	now, _ := k.box.Clock.Now()
+	now, _ := k.box.Ledger.Clock.Now()
 	of, made := madeAt(offer.Name)
 	if of != organisation || made.IsZero() || offer.Size <= 0 {
 		return answer(copyAnswer{Refused: refusedInvalid})
@@ -135,7 +135,7 @@ var errNoRoom = errors.New("copies: the copy would take the county's reserve")
 // receive completes a partial file and verifies it.
 func (k *Keeper) receive(part *disk.Partial, in io.Reader, answer func(any) error) error {
 	for first := true; first || part.Missing() > 0; first = false {
-		free, _, err := k.box.Disk() // Other townships send at the same time.
+		free, _, err := k.box.Ledger.Disk() // Other townships send at the same time.
 		if err != nil {
 			return err
 		}

@@ -47,7 +47,7 @@ type clockOffset struct{ by, at int64 }
 func (c *Comparer) tellTime(_ context.Context, from envelope.Hash, conn net.Conn) {
 	var theirs toldTime
 	c.county.Answer(conn, &theirs, func() any {
-		now, vouches := c.box.Clock.Vouches()
+		now, vouches := c.box.Ledger.Clock.Vouches()
 		c.offsets.Store(from, clockOffset{theirs.Now - now, now})
 		return toldTime{now, vouches}
 	})
@@ -71,11 +71,11 @@ func (c *Comparer) Run(ctx context.Context) {
 		if !greeted {
 			var offset time.Duration
 			if offset, greeted = m.CountyClock(); greeted {
-				c.box.Clock.HeardCounty(offset)
+				c.box.Ledger.Clock.HeardCounty(offset)
 			}
 		}
 		pause := compareAgain
-		if answered && c.box.Clock.Check(c.box.Clock.Now()).OK {
+		if answered && c.box.Ledger.Clock.Check(c.box.Ledger.Clock.Now()).OK {
 			pause = compareWell
 		}
 		if time.Since(asked) >= pause {
@@ -92,16 +92,16 @@ func (c *Comparer) askTime(ctx context.Context, m *cluster.Member) (answered boo
 	}
 	var theirs toldTime
 	began := time.Now()
-	before, _ := c.box.Clock.Now()
+	before, _ := c.box.Ledger.Clock.Now()
 	if err := membership.Ask(ctx, m, seat, serviceClock, toldTime{Now: before}, &theirs); err != nil {
-		c.box.Log.Debug("the county does not tell its time", "err", err)
+		c.box.Ledger.Log.Debug("the county does not tell its time", "err", err)
 		return errors.Is(err, cluster.ErrNotServed)
 	}
-	now, _ := c.box.Clock.Now()
+	now, _ := c.box.Ledger.Clock.Now()
 	offset := time.UnixMilli(theirs.Now).Add(time.Since(began) / 2).Sub(time.UnixMilli(now))
 	c.offsets.Store(seat, clockOffset{offset.Milliseconds(), now})
-	if err := c.box.Clock.FollowCounty(offset, theirs.Vouches, c.box.ID.SetExtra); err != nil {
-		c.box.Log.Warn("the comparison with the county's clock is not saved", "err", err)
+	if err := c.box.Ledger.Clock.FollowCounty(offset, theirs.Vouches, c.box.Ledger.ID.SetExtra); err != nil {
+		c.box.Ledger.Log.Warn("the comparison with the county's clock is not saved", "err", err)
 	}
 	return true
 }

@@ -34,15 +34,15 @@ type Reporter struct {
 func New(box *assembly.Box, county *membership.County, from Sources) *Reporter {
 	r := &Reporter{box: box, county: county, from: from}
 	county.ReportWith(r)
-	box.Added.Health = append(box.Added.Health, r.outdatedChecks)
+	box.Ledger.Added.Health = append(box.Ledger.Added.Health, r.outdatedChecks)
 	return r
 }
 
 // Upkeep is what the county's administrators see of the box.
 func (r *Reporter) Upkeep() (cluster.Upkeep, error) {
-	backup, err := r.box.LastBackup()
+	backup, err := r.box.Custody.LastBackup()
 	walls, lit := r.box.Features.Wall.DisplaysHeard()
-	files, spare := r.box.Keeps()
+	files, spare := r.box.Files.Keeps()
 	return cluster.Upkeep{Backup: backup, Walls: uint16(walls), Lit: uint16(lit), Files: files, Spare: spare}, err
 }
 
@@ -73,7 +73,7 @@ func (r *Reporter) reported(h cluster.Health) (failing []assembly.FailingCheck) 
 	if json.Unmarshal([]byte(h.Details), &failing) != nil {
 		failing = nil
 		for _, name := range strings.Fields(h.Failing) {
-			title := r.box.Kinds.Embedded.Label("health_check", name)
+			title := r.box.Ledger.Kinds.Embedded.Label("health_check", name)
 			if name == "seat" {
 				title = seats.CheckTitle
 			}

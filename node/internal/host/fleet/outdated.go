@@ -24,7 +24,7 @@ func (r *Reporter) outdatedBoxes() []envelope.Member {
 
 func (r *Reporter) outdatedChecks() (checks []health.Check) {
 	for _, box := range r.outdatedBoxes() {
-		text := words.UpgradeFirst(r.box.NameOf(box.Organisation))
+		text := words.UpgradeFirst(r.box.Lookup.NameOf(box.Organisation))
 		checks = append(checks, health.Check{Name: checkOutdated, Title: outdatedTitle, Text: text})
 	}
 	return checks
@@ -34,5 +34,5 @@ func (r *Reporter) outdatedTrouble(box envelope.Member) []trouble {
 	if !slices.ContainsFunc(r.outdatedBoxes(), func(b envelope.Member) bool { return b.Origin() == box.Origin() }) {
 		return nil
 	}
-	return []trouble{{name: checkOutdated, title: outdatedTitle, text: words.UpgradeFirst(r.box.NameOf(box.Organisation))}}
+	return []trouble{{name: checkOutdated, title: outdatedTitle, text: words.UpgradeFirst(r.box.Lookup.NameOf(box.Organisation))}}
 }

@@ -44,7 +44,7 @@ func (r *Reporter) Status(lang string) (api.County, error) {
 		LogBytes:     s.Log.LogBytes,
 		SlowestSync:  s.Log.SlowestWrite.Milliseconds(),
 	}
-	place, base, err := r.box.Digest()
+	place, base, err := r.box.Ledger.Digest()
 	if err != nil {
 		return api.County{}, err
 	}
@@ -55,7 +55,7 @@ func (r *Reporter) Status(lang string) (api.County, error) {
 	}
 	r.say(&out, lang)
 	out.Problem, out.Halted = words.Describe(s.Problem, lang), words.Describe(s.Halted, lang)
-	if l, _ := r.box.CountyLink(); s.Problem == nil && l.Condition(time.Now()) == countylink.Apart {
+	if l, _ := r.box.Ledger.CountyLink(); s.Problem == nil && l.Condition(time.Now()) == countylink.Apart {
 		out.Problem = words.In(words.Refusal("apart").Text, lang)
 	}
 	problems, err := r.from.RecoveryProblems(m)
@@ -85,7 +85,7 @@ func (r *Reporter) Status(lang string) (api.County, error) {
 
 // alone is what there is to say of a box in no county.
 func (r *Reporter) alone(lang string) api.County {
-	out := api.County{State: words.In(countylink.CountyAlone, lang), Boxes: []api.CountyBox{}, Level: r.box.Level(),
+	out := api.County{State: words.In(countylink.CountyAlone, lang), Boxes: []api.CountyBox{}, Level: r.box.Ledger.Level(),
 		LevelPlan: r.box.System.Upkeep.LevelPlan(lang)}
 	if state := r.from.JoinState(); state.ZH != "" {
 		out.Problem = words.In(state, lang)
@@ -113,7 +113,7 @@ func nextLevel(s cluster.Status) uint16 {
 // say tells how the line is and what waits, in the figures and words that every
 // screen has.
 func (r *Reporter) say(out *api.County, lang string) {
-	l, _ := r.box.CountyLink()
+	l, _ := r.box.Ledger.CountyLink()
 	said := l.Words()
 	out.State, out.Well, out.Waits = words.In(said.State, lang), said.Well, words.In(said.Waits, lang)
 	out.CutOffSince, out.WaitsOut, out.WaitsIn, out.FilesAlone = words.Millis(l.CutOff), l.Out, l.In, l.Files

@@ -125,11 +125,11 @@ func (r *Reporter) judged(s cluster.Status, governs bool, lang string) []api.Cou
 	var all []api.CountyBox
 	for _, b := range s.Boxes {
 		box := countyBox(b)
-		box.OrganisationName, box.ClockOffset = r.box.NameOf(box.Organisation), r.from.ClockOffset(b)
+		box.OrganisationName, box.ClockOffset = r.box.Lookup.NameOf(box.Organisation), r.from.ClockOffset(b)
 		all = append(all, box)
 	}
 	closed := func(code string) bool {
-		o := r.box.Policy.Load().ByCode[code]
+		o := r.box.Ledger.Policy.Load().ByCode[code]
 		return o != nil && o.Closed
 	}
 	for i, b := range s.Boxes {

@@ -68,10 +68,10 @@ func (g *Governor) Transfer(ctx context.Context, box string) error {
 // on a box that lives alone.
 func (g *Governor) RaiseLevel(ctx context.Context, level uint16, insist bool) error {
 	if g.county.Standalone() {
-		if g.box.SetupNeeded() { // its founder says whether it will join an older county
+		if g.box.Ledger.SetupNeeded() { // its founder says whether it will join an older county
 			return errs.ErrNotSetUp
 		}
-		return words.Explain(g.box.RaiseLevel(ctx, level))
+		return words.Explain(g.box.Matters.RaiseLevel(ctx, level))
 	}
 	m, err := g.county.Active()
 	if err != nil {
@@ -80,8 +80,8 @@ func (g *Governor) RaiseLevel(ctx context.Context, level uint16, insist bool) er
 	if err := m.RaiseLevel(ctx, level, insist, g.county.Actor()); err != nil {
 		return words.Explain(err)
 	}
-	if err := g.box.FollowLevel(ctx); err != nil { // The level is in force, and a background job tries this again.
-		g.box.Log.Warn("the kinds of the new rules level are adopted later", "err", err)
+	if err := g.box.Matters.FollowLevel(ctx); err != nil { // The level is in force, and a background job tries this again.
+		g.box.Ledger.Log.Warn("the kinds of the new rules level are adopted later", "err", err)
 	}
 	return nil
 }
@@ -106,9 +106,9 @@ func (g *Governor) Drill(
 	organisation := member.Box.Organisation
 	county, _ := m.Order().County()
 	return api.CountyDrill{
-		County:           g.box.NameOf(county.Organisation),
+		County:           g.box.Lookup.NameOf(county.Organisation),
 		Organisation:     organisation,
-		OrganisationName: g.box.NameOf(organisation),
+		OrganisationName: g.box.Lookup.NameOf(organisation),
 		Origin:           words.Origin(origin),
 		Build:            member.Box.Build,
 		Begun:            d.Begun.UnixMilli(),

@@ -37,7 +37,7 @@ func attachFile(c *call) error {
 	if c.Request.ContentLength > files.MaxFile {
 		return c.tooLarge()
 	}
-	_, err = c.server.box.Attach(c.ctx(), c.caller, id, files.Upload{Name: c.Query("name"), Document: c.Query("document"),
+	_, err = c.server.box.Matters.Attach(c.ctx(), c.caller, id, files.Upload{Name: c.Query("name"), Document: c.Query("document"),
 		Media: c.GetHeader("Content-Type"), Body: io.LimitReader(c.Request.Body, files.MaxFile+1)})
 	if err != nil {
 		return err
@@ -65,7 +65,7 @@ func attachmentInPath(c *route.Call) (id envelope.RecordID, hash envelope.Hash, 
 func (s *Server) declareFileLost(c *route.Call, _ route.None) (api.Record, error) {
 	id, hash, err := attachmentInPath(c)
 	if err == nil {
-		err = s.box.DeclareFileLost(c.Context, c.Caller, id, hash)
+		err = s.box.Matters.DeclareFileLost(c.Context, c.Caller, id, hash)
 	}
 	if err != nil {
 		return api.Record{}, err
@@ -78,7 +78,7 @@ func getFile(c *call) error {
 	if err != nil {
 		return err
 	}
-	f, err := c.server.box.Download(c.caller, id, hash, c.Query("original") == "true")
+	f, err := c.server.box.Files.Download(c.caller, id, hash, c.Query("original") == "true")
 	if err != nil {
 		return err
 	}

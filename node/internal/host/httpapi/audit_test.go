@@ -25,7 +25,7 @@ func TestReadingLeavesATrace(t *testing.T) {
 // traces returns the actions that a person's requests add to the audit.
 func (d doorway) traces(who string, requests func(*client)) string {
 	d.Helper()
-	log, actions := assembly.Of(d.node.Box).Storage.Audit, []string{}
+	log, actions := assembly.Of(d.node.Box).Ledger.Storage.Audit, []string{}
 	before := log.Head().Seq
 	requests(d.clients[who])
 	err := log.Each(d.Context(), audit.Filter{After: before, Actor: d.clients[who].user}, func(e audit.Entry) error {
@@ -68,7 +68,7 @@ func (d doorway) auditedSearches() {
 	d.leaves("", auditor, 422, "POST", "/audit/search", values{"sought": "两个 名字"})
 	d.leaves("", auditor, 404, "POST", "/audit/search", values{"box": "../journal"})
 
-	files, err := filepath.Glob(filepath.Join(assembly.Of(d.node.Box).Opts.Dir, "audit", "*.log"))
+	files, err := filepath.Glob(filepath.Join(assembly.Of(d.node.Box).Ledger.Opts.Dir, "audit", "*.log"))
 	if err != nil || len(files) != 1 {
 		d.Fatal(files, err)
 	}

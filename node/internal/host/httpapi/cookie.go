@@ -20,7 +20,7 @@ func (c *call) sessionToken() string {
 // setSession gives the client its new session, and ends the one that it had.
 func (c *call) setSession(s *people.Session) error {
 	if old := c.sessionToken(); old != "" {
-		if err := c.server.box.Sessions.End(old); err != nil {
+		if err := c.server.box.Views.Sessions.End(old); err != nil {
 			return err
 		}
 	}

@@ -44,7 +44,7 @@ func (f countyFigures) Collect(out chan<- prometheus.Metric) {
 	gauge := func(d *prometheus.Desc, value float64, labels ...string) {
 		out <- prometheus.MustNewConstMetric(d, prometheus.GaugeValue, value, labels...)
 	}
-	l, joined := f.box.CountyLink()
+	l, joined := f.box.Ledger.CountyLink()
 	if !joined {
 		gauge(countyMember, 0)
 		return

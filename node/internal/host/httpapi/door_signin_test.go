@@ -79,7 +79,7 @@ func (d doorway) provider() {
 	forged, name = "", security
 	comesTo("/m?provider=no_account", 401)
 	name = mediator // The provider does not replace a second factor.
-	now, _ := assembly.Of(d.node.Box).Clock.Now()
+	now, _ := assembly.Of(d.node.Box).Ledger.Clock.Now()
 	_, recovery := d.signIn(mediator).enrol(time.UnixMilli(now))
 	awaited := comesTo("/m?provider=code_required", 401)
 	d.browser().refused(403, "sign_in_again", "POST", "/session/provider/code", values{"code": recovery[0]})

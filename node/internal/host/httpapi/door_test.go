@@ -83,7 +83,7 @@ func (d doorway) now() time.Time {
 func (d doorway) later(by time.Duration) {
 	d.Helper()
 	d.clock.by.Add(by.Milliseconds())
-	if err := assembly.Of(d.node.Box).Supervise(d.Context()); err != nil {
+	if err := assembly.Of(d.node.Box).Matters.Supervise(d.Context()); err != nil {
 		d.Fatal(err)
 	}
 }
@@ -247,7 +247,7 @@ func (d doorway) keys() {
 		d.Errorf("the log lacks a refusal, or a secret is shown: %s", log)
 	}
 	for _, wrong := range []values{{"until": "2000-01-01"}, {"may": []string{"all"}}, {"from": []string{"here"}},
-		{"may": []string{"tickets"}}, {"address": "file:///etc/passwd"}, {"folder": assembly.Of(d.node.Box).Opts.Dir},
+		{"may": []string{"tickets"}}, {"address": "file:///etc/passwd"}, {"folder": assembly.Of(d.node.Box).Ledger.Opts.Dir},
 		{"columns_out": []string{"姓名=name"}},
 		{"sip_listen": "127.0.0.1:5060"}} {
 		settings := values{"name": "wrong", "may": []string{"calls"}, "pace": 1, "until": d.now().Format(time.DateOnly)}

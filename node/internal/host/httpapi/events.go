@@ -50,24 +50,24 @@ func (c *call) events(wall bool) error {
 	if quiet {
 		pause = quietPing
 	} else if !wall {
-		defer box.Listeners.Add(c.caller.User)()
+		defer box.Views.Listeners.Add(c.caller.User)()
 	}
-	ch, cancel := box.Subscribe()
+	ch, cancel := box.Ledger.Subscribe()
 	defer cancel()
-	head, err := box.Head()
+	head, err := box.Ledger.Head()
 	if err != nil {
 		return err
 	}
 	// now is what every page shows, in both languages: a stream does not
 	// follow the page's.
 	now := func() map[string]any {
-		line, well := box.Standing()
-		notice := box.NoticeFor(c.caller)
+		line, well := box.Views.Standing()
+		notice := box.Views.NoticeFor(c.caller)
 		said := map[string]any{
 			"server_time": time.Now().UnixMilli(),
 			"line":        map[string]string{"zh": line.ZH, "en": line.EN},
 			"line_bad":    !well,
-			"catalogue":   strconv.FormatUint(box.Policy.Load().Version, 10), // its version; of organisations and people too
+			"catalogue":   strconv.FormatUint(box.Ledger.Policy.Load().Version, 10), // its version; of organisations and people too
 		}
 		if notice.ZH != "" {
 			said["notice"] = map[string]string{"zh": notice.ZH, "en": notice.EN}
@@ -76,20 +76,20 @@ func (c *call) events(wall bool) error {
 	}
 	ping := func(send func(string, string, any) error) error { return send("", "ping", now()) }
 	one := func(send func(string, string, any) error, e ledger.Event) error {
-		if quiet && !box.Rouses(c.caller, e) {
+		if quiet && !box.Views.Rouses(c.caller, e) {
 			return nil
 		}
 		if e.IsLine() {
 			return ping(send)
 		}
 		if e.Kind == view.KindPresence {
-			others, looks := box.Others(c.caller, e.Record)
+			others, looks := box.Views.Others(c.caller, e.Record)
 			if wall || !looks {
 				return nil
 			}
 			return send("", "presence", map[string]any{"id": e.Record.String(), "others": others})
 		}
-		if wall && !box.OnWall(e) || !wall && !box.MayHear(c.caller, e) {
+		if wall && !box.Views.OnWall(e) || !wall && !box.Views.MayHear(c.caller, e) {
 			return nil
 		}
 		out := liveEvent{N: e.N, Kind: e.Kind, New: e.New}
@@ -115,7 +115,7 @@ func (c *call) events(wall bool) error {
 		if err != nil {
 			return nil
 		}
-		missed, ok, err := box.EventsAfter(last, resumeLimit)
+		missed, ok, err := box.Ledger.EventsAfter(last, resumeLimit)
 		if err != nil || !ok || len(missed) == resumeLimit {
 			return send("", "reset", map[string]any{})
 		}

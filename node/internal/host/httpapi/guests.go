@@ -30,9 +30,9 @@ func (c *call) permitted() error {
 
 // hostGrants are the caller's roles in the box's own organisation. A box that lives alone has no guests.
 func (s *Server) hostGrants(caller policy.Caller) []domain.Grant {
-	if !s.box.InCounty() {
+	if !s.box.Ledger.InCounty() {
 		return caller.Grants
 	}
-	p, own := s.box.Policy.Load(), s.box.Organisation()
+	p, own := s.box.Ledger.Policy.Load(), s.box.Ledger.Organisation()
 	return slices.DeleteFunc(slices.Clone(caller.Grants), func(g domain.Grant) bool { return p.TenantOf(g.Organisation) != own })
 }

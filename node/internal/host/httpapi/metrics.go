@@ -57,16 +57,16 @@ func newMetrics(box *assembly.Box) *metrics {
 		gauge(
 			"fengqiao_journal_operations",
 			"Operations of this incarnation.",
-			func() float64 { return float64(box.Figures().Operations) },
+			func() float64 { return float64(box.Ledger.Figures().Operations) },
 		),
 		gauge(
 			"fengqiao_store_lag_operations",
 			"Answered operations not yet in the store.",
-			func() float64 { return float64(box.Figures().Lag) },
+			func() float64 { return float64(box.Ledger.Figures().Lag) },
 		),
-		gauge("fengqiao_records", "Records in the store.", func() float64 { return float64(box.Figures().Records) }),
+		gauge("fengqiao_records", "Records in the store.", func() float64 { return float64(box.Ledger.Figures().Records) }),
 		gauge("fengqiao_backup_last_timestamp_seconds", "When the newest backup was made, 0 for never.", func() float64 {
-			last, _ := box.LastBackup() // 0 where it cannot be read
+			last, _ := box.Custody.LastBackup() // 0 where it cannot be read
 			return float64(last) / 1000
 		}),
 		gauge("fengqiao_backup_ok", "1 while the backup of each night is well, as the line backup of /readyz.", func() float64 {

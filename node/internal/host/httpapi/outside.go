@@ -91,7 +91,7 @@ func (s *Server) serveMetrics(c *gin.Context) {
 func (s *Server) page(file string) gin.HandlerFunc {
 	return func(c *gin.Context) {
 		c.Header("Cache-Control", "no-cache")
-		if file == "app.html" && s.box.SetupNeeded() { // nobody could sign in yet
+		if file == "app.html" && s.box.Ledger.SetupNeeded() { // nobody could sign in yet
 			c.Redirect(http.StatusFound, "/setup")
 			return
 		}

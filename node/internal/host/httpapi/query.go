@@ -47,7 +47,7 @@ func (c *call) checkPeriod() error {
 	rc := c.routeCall()
 	longest, from, to := c.route.Query[at].Longest, rc.Whole("from"), rc.Whole("to")
 	if c.Query("from") == "" {
-		from, _ = c.server.box.Clock.Now()
+		from, _ = c.server.box.Ledger.Clock.Now()
 	}
 	if to-from <= longest.Milliseconds() && to < route.LargestNumber {
 		return nil
@@ -95,7 +95,7 @@ func (c *call) Query(name string) string {
 		panic("httpapi: " + c.route.ID + " does not describe the parameter " + name)
 	}
 	if slices.Contains(unitParams, name) {
-		return c.server.box.Policy.Load().UnitMeant(c.caller, c.Context.Query(name))
+		return c.server.box.Ledger.Policy.Load().UnitMeant(c.caller, c.Context.Query(name))
 	}
 	return c.Context.Query(name)
 }

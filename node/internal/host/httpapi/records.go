@@ -23,7 +23,7 @@ func (s *Server) recordRoutes() []route.Route {
 			s.createRecord),
 		route.New(route.Route{Right: route.Matters, Method: route.Get, Path: "/records/:id", ID: "getRecord", Summary: "One record"},
 			route.About(func(c *route.Call, id envelope.RecordID, _ route.None) (api.Record, error) {
-				return s.box.View(c.Caller, id)
+				return s.box.Views.Page(c.Caller, id)
 			})),
 		route.New(route.Route{Right: route.Alarms, Method: route.Post, Path: "/records/:id/steps/:step", ID: "takeStep",
 			Repeat: route.Operation, Summary: "Take a step on a record"},
@@ -31,7 +31,7 @@ func (s *Server) recordRoutes() []route.Route {
 		route.New(route.Route{Right: route.Matters, Method: route.Get, Path: "/records/:id/steps/:step/choices/:input",
 			ID: "listStepChoices", Summary: "The valid values of an input that an action declares with lookup"},
 			route.About(func(c *route.Call, id envelope.RecordID, _ route.None) (api.AskChoices, error) {
-				return s.box.Viewer(c.Caller).Choices(c.Context, id, c.Param("step"), c.Param("input"))
+				return s.box.Views.For(c.Caller).Choices(c.Context, id, c.Param("step"), c.Param("input"))
 			})),
 		route.New(route.Route{Right: route.Matters, Method: route.Post, Path: "/records/:id/undo", ID: "undoStep", Repeat: route.Harmless,
 			Summary: "Take one's own newest step on a record back, within two minutes and before anybody built on it"},
@@ -39,7 +39,7 @@ func (s *Server) recordRoutes() []route.Route {
 		route.New(route.Route{Right: route.Matters, Method: route.Post, Path: "/records/:id/reveal", ID: "reveal", Repeat: route.Harmless,
 			Summary: "See the full value of a masked field, with a reason that is logged"},
 			route.About(func(c *route.Call, id envelope.RecordID, in api.RevealInput) (api.Revealed, error) {
-				return s.box.Reveal(c.Caller, id, in.Path, in.Reason, c.Address())
+				return s.box.Views.Reveal(c.Caller, id, in.Path, in.Reason, c.Address())
 			})),
 		route.New(route.Route{Right: route.Matters, Method: route.Get, Path: "/records/:id/changes", ID: "getChanges",
 			Query: []route.Param{{Name: "since", Kind: route.Text, Max: 200, Required: true}}, Summary: "What happened since a version"},
@@ -49,18 +49,18 @@ func (s *Server) recordRoutes() []route.Route {
 		route.New(route.Route{Right: route.Matters, Method: route.Post, Path: "/records/:id/presence", ID: "markPresence",
 			Repeat: route.Harmless, Summary: "Say that the record is open here, and learn where else"},
 			route.About(func(c *route.Call, id envelope.RecordID, in api.PresenceInput) (api.Presence, error) {
-				others, err := s.box.Present(c.Caller, id, in)
+				others, err := s.box.Views.Present(c.Caller, id, in)
 				return api.Presence{Others: others}, err
 			})),
 		route.New(route.Route{Right: route.Anybody, Method: route.Get, Path: "/erasings", ID: "listErasings",
 			Summary: "What somebody wants erased: to agree to, to stop, or to hear of"},
-			func(c *route.Call, _ route.None) (api.ErasingList, error) { return s.box.Erasings(c.Caller) }),
+			func(c *route.Call, _ route.None) (api.ErasingList, error) { return s.box.Views.Erasures(c.Caller) }),
 	}
 }
 
 func (s *Server) createRecord(c *route.Call, in api.CreateInput) (api.Registered, error) {
 	input := matter.Input{Fields: route.Fields(in.Fields), Note: in.Note}
-	r, err := s.box.Create(c.Context, c.Caller, in.Kind, in.Step, input)
+	r, err := s.box.Matters.Create(c.Context, c.Caller, in.Kind, in.Step, input)
 	if err != nil {
 		return api.Registered{}, err
 	}
@@ -69,14 +69,14 @@ func (s *Server) createRecord(c *route.Call, in api.CreateInput) (api.Registered
 
 func (s *Server) takeStep(c *route.Call, id envelope.RecordID, in api.StepInput) (api.Record, error) {
 	input := matter.Input{Fields: route.Fields(in.Fields), Inputs: route.Fields(in.Inputs), Note: in.Note, Answer: in.Answer}
-	if _, err := s.box.Step(c.Context, c.Caller, id, c.Param("step"), in.Seen, input); err != nil {
+	if _, err := s.box.Matters.Step(c.Context, c.Caller, id, c.Param("step"), in.Seen, input); err != nil {
 		return api.Record{}, err
 	}
 	return s.box.Features.Duty.ViewAfter(c.Caller, id)
 }
 
 func (s *Server) undoStep(c *route.Call, id envelope.RecordID, in api.UndoInput) (api.Record, error) {
-	if err := s.box.Undo(c.Context, c.Caller, id, in.Seen); err != nil {
+	if err := s.box.Matters.Undo(c.Context, c.Caller, id, in.Seen); err != nil {
 		return api.Record{}, err
 	}
 	return s.box.Features.Duty.ViewAfter(c.Caller, id)

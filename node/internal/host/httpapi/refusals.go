@@ -23,7 +23,7 @@ func (c *call) auditRefusal(p problem) {
 	if c.route.Path == "" { // It was refused before a route took it.
 		request = ""
 	}
-	if err := c.server.box.NoteRefusal(c.caller.User, record, c.Address(), request, guard); err != nil {
+	if err := c.server.box.Views.NoteRefusal(c.caller.User, record, c.Address(), request, guard); err != nil {
 		c.server.log.Warn("a refusal was not audited", "id", c.requestID, "route", c.route.ID, "err", err)
 	}
 }
@@ -47,7 +47,7 @@ func (c *call) guardOf(p problem, record envelope.RecordID) string {
 		return "secret"
 	case p.status == http.StatusNotFound && !record.IsZero():
 		// A hidden matter and a missing one are audited alike, so that the time of the answer does not tell them apart.
-		if _, _, err := c.server.box.Visible(c.server.box.Policy.Load(), c.caller.Subject, record); err != nil {
+		if _, _, err := c.server.box.Lookup.Visible(c.server.box.Ledger.Policy.Load(), c.caller.Subject, record); err != nil {
 			return "hidden"
 		}
 	}

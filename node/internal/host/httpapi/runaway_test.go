@@ -236,7 +236,7 @@ func TestLoopsEndHalfWay(t *testing.T) {
 	caller, _ := w.node.Box.CallerByName(duty)
 	for name, loop := range map[string]func(context.Context) error{
 		"records": func(ctx context.Context) error {
-			_, err := box.Every(ctx, caller, view.Query{}, func(lookup.Found) bool { return true })
+			_, err := box.Views.QueryAll(ctx, caller, view.Query{}, func(lookup.Found) bool { return true })
 			return err
 		},
 		"export": func(ctx context.Context) (err error) {
@@ -246,7 +246,7 @@ func TestLoopsEndHalfWay(t *testing.T) {
 			return err
 		},
 		"days": func(ctx context.Context) error {
-			_, err := box.Openings(ctx, 0, time.Now().UnixMilli())
+			_, err := box.Views.Openings(ctx, 0, time.Now().UnixMilli())
 			return err
 		},
 	} {

@@ -347,7 +347,7 @@ func (c *call) once() {
 	c.caller.Key, c.caller.Whole = "", key // the answer holds it, not the operations of which it is made
 	c.Request.Body = io.NopCloser(bytes.NewReader(data))
 	request := append([]byte(c.Request.Method+" "+c.Request.URL.RequestURI()+"\n"), data...)
-	a, replayed, err := c.server.box.Once(c.caller, key, request, func() (matter.Answer, error) {
+	a, replayed, err := c.server.box.Matters.Once(c.caller, key, request, func() (matter.Answer, error) {
 		out, err := c.runHandler()
 		if err != nil {
 			return matter.Answer{}, err

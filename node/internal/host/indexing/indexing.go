@@ -19,9 +19,9 @@ func Connect(box *assembly.Box, index *search.Index) { box.System.Search.Connect
 type source struct{ box *assembly.Box }
 
 func (s source) Generation() (string, error) { return s.box.System.Search.Generation() }
-func (s source) Head() (uint64, error)       { return s.box.Head() }
+func (s source) Head() (uint64, error)       { return s.box.Ledger.Head() }
 func (s source) Total() (int64, error)       { return s.box.System.Search.SearchTotal() }
-func (s source) Quiet(ctx context.Context)   { s.box.Quiet(ctx) }
+func (s source) Quiet(ctx context.Context)   { s.box.Ledger.Yield(ctx) }
 
 func (s source) Changes(ctx context.Context, after uint64, limit, size int) ([]search.Document, uint64, error) {
 	texts, last, err := s.box.System.Search.SearchChanges(ctx, after, limit, size)

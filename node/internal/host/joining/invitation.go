@@ -34,10 +34,10 @@ func (j *Joiner) Token(organisation string, life time.Duration) (api.CountyToken
 // TryToken tells the first-run wizard how to found the box for a token. A token that the county
 // would refuse is found out here, before the box is founded for the wrong township or level.
 func (j *Joiner) TryToken(ctx context.Context, in api.SetupToken) (api.SetupInvitation, error) {
-	if !j.box.SetupNeeded() {
+	if !j.box.Ledger.SetupNeeded() {
 		return api.SetupInvitation{}, errs.ErrState
 	}
-	if err := j.box.CheckSetupCode(in.Code); err != nil { // Only somebody at the box can make it dial.
+	if err := j.box.Matters.CheckSetupCode(in.Code); err != nil { // Only somebody at the box can make it dial.
 		return api.SetupInvitation{}, err
 	}
 	token, err := cluster.ParseToken(in.Token)
@@ -62,7 +62,7 @@ func (j *Joiner) TryToken(ctx context.Context, in api.SetupToken) (api.SetupInvi
 // checkListed refuses a token for an organisation that the county's tree lacks. Its box would lose
 // its own place in the tree by joining, since only the county's records of townships count.
 func (j *Joiner) checkListed(organisation string) error {
-	p := j.box.Policy.Load()
+	p := j.box.Ledger.Policy.Load()
 	if _, listed := p.ByCode[organisation]; listed && p.TenantOf(organisation) == organisation {
 		return nil
 	}

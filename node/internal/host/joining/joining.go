@@ -32,7 +32,7 @@ type Joiner struct {
 func New(box *assembly.Box, county *membership.County, dir string) (*Joiner, error) {
 	j := &Joiner{box: box, county: county, path: filepath.Join(dir, joinFile), wake: make(chan struct{}, 1)}
 	state := j.State
-	box.County.Joining.Store(&state)
+	box.Ledger.County.Joining.Store(&state)
 	return j, j.loadJoin()
 }
 
@@ -40,13 +40,13 @@ func New(box *assembly.Box, county *membership.County, dir string) (*Joiner, err
 // is the county's: the tree of organisations hangs from there, and a township's
 // box would lose sight of its own matters.
 func (j *Joiner) Found(ctx context.Context, listen string, addresses []string) error {
-	if own := j.box.Organisation(); own != "" && j.county.Member() == nil && !j.box.IsCounty(own) {
+	if own := j.box.Ledger.Organisation(); own != "" && j.county.Member() == nil && !j.box.Lookup.IsCounty(own) {
 		return &policy.CountyError{Code: "not_the_county", Text: words.Format(
 			"县级联网要由县中心的机器建立，本机属于“%s”，没有做任何改动。请在县中心的机器上（首次设置时选县）执行 county create，再用 county token --for %s 给本机开入网码，在本机 join；现有事项会一并带入",
 			"a county is made on the county's own box; this one belongs to %s and nothing was changed. "+
 				"Run \"county create\" on a box that was set up for the county, "+
 				"make a token there (county token --for %s) and join here with it: what this box has comes along",
-			j.box.NameOf(own),
+			j.box.Lookup.NameOf(own),
 			own,
 		)}
 	}
@@ -61,7 +61,7 @@ func (j *Joiner) Found(ctx context.Context, listen string, addresses []string) e
 			return nil, err
 		}
 		// A county begins at the level of its founder, even if nothing has needed that level yet.
-		config.Needs = func() uint16 { return max(j.box.NeededLevel(), j.box.OwnLevel()) }
+		config.Needs = func() uint16 { return max(j.box.Custody.NeededLevel(), j.box.Ledger.OwnLevel()) }
 		return cluster.Found(ctx, config, listen, addresses)
 	})
 }

@@ -74,12 +74,12 @@ func (j *Joiner) keepJoin(request *joinRequest) error {
 
 // SetUp founds the box. The wizard's token is stored first, so that no crash leaves a founded box without it.
 func (j *Joiner) SetUp(ctx context.Context, in api.SetupInput) (api.Sheet, error) {
-	if !j.box.SetupNeeded() || in.Token == "" && j.kept.Load() == nil {
+	if !j.box.Ledger.SetupNeeded() || in.Token == "" && j.kept.Load() == nil {
 		return j.box.FoundFrom(ctx, in)
 	}
 	j.mu.Lock()
 	defer j.mu.Unlock()
-	if err := j.box.CheckSetupCode(in.Code); err != nil {
+	if err := j.box.Matters.CheckSetupCode(in.Code); err != nil {
 		return api.Sheet{}, err
 	}
 	var request *joinRequest
@@ -108,7 +108,7 @@ func (j *Joiner) joinFirst(ctx context.Context, request *joinRequest) error {
 	if err := j.box.RefuseTrial(); err != nil {
 		return err
 	}
-	if j.box.Organisation() == "" {
+	if j.box.Ledger.Organisation() == "" {
 		return errs.ErrNotSetUp
 	}
 	before := j.kept.Load()
@@ -148,7 +148,7 @@ func (j *Joiner) tryJoin(ctx context.Context, request *joinRequest) error {
 		})
 	}
 	if errors.Is(err, &policy.CountyError{Code: "token_organisation"}) {
-		err = words.OtherOrganisation(t, j.box.Organisation())
+		err = words.OtherOrganisation(t, j.box.Ledger.Organisation())
 	}
 	if err == nil {
 		return j.keepJoin(nil)
@@ -156,7 +156,7 @@ func (j *Joiner) tryJoin(ctx context.Context, request *joinRequest) error {
 	problem := joinRetries
 	switch said := new(policy.CountyError); {
 	case !errors.As(err, &said): // Anybody may read the problem, so the error itself goes to the log.
-		j.box.Log.Warn("joining the county failed", "err", err)
+		j.box.Ledger.Log.Warn("joining the county failed", "err", err)
 	case isFinal(said.Code):
 		problem = followedBy(said.Text, joinAnew)
 	default:
@@ -170,7 +170,7 @@ func (j *Joiner) tryJoin(ctx context.Context, request *joinRequest) error {
 func (j *Joiner) Run(ctx context.Context) {
 	for pause := time.Second; ; pause = min(2*pause, joinRetryMost) {
 		if err := j.retryJoin(ctx); err != nil {
-			j.box.Log.Error("the end of joining was not noted", "err", err)
+			j.box.Ledger.Log.Error("the end of joining was not noted", "err", err)
 		}
 		select {
 		case <-ctx.Done():
@@ -187,16 +187,16 @@ func (j *Joiner) retryJoin(ctx context.Context) error {
 	defer j.mu.Unlock()
 	request := j.kept.Load()
 	switch {
-	case request == nil || j.box.SetupNeeded():
+	case request == nil || j.box.Ledger.SetupNeeded():
 		return nil
 	case !j.county.Standalone():
 		return j.keepJoin(nil)
 	case j.tryJoin(ctx, request) == nil:
 		j.used = request.Token
-		return j.box.NoteCounty(envelope.RecordID{}, "county_join", "", nil)
+		return j.box.Views.NoteCounty(envelope.RecordID{}, "county_join", "", nil)
 	}
-	own := j.box.Organisation()
-	worksAlone := !j.box.InCounty() && j.box.NameOf(own) != own // A box that was founded to join has no name yet.
+	own := j.box.Ledger.Organisation()
+	worksAlone := !j.box.Ledger.InCounty() && j.box.Lookup.NameOf(own) != own // A box that was founded to join has no name yet.
 	if t, err := cluster.ParseToken(request.Token); worksAlone && err == nil && time.Since(t.Expires) > joinGivenUp {
 		return j.keepJoin(nil)
 	}
@@ -206,7 +206,7 @@ func (j *Joiner) retryJoin(ctx context.Context) error {
 // State says that the box has begun to join and is no member yet. It is empty for any other box.
 func (j *Joiner) State() domain.Text {
 	kept := j.kept.Load() != nil
-	if !j.county.Standalone() || !kept && !j.box.InCounty() || j.box.RefuseTrial() != nil {
+	if !j.county.Standalone() || !kept && !j.box.Ledger.InCounty() || j.box.RefuseTrial() != nil {
 		return domain.Text{}
 	}
 	state := domain.Text{ZH: "加入县级联网还没有完成", EN: "Joining the county has not finished"}

@@ -25,8 +25,8 @@ type coreLink struct{ *County }
 var _ files.Steward = coreLink{}
 
 func (c coreLink) connect() {
-	c.Handle(serviceCountyWide, c.box.Shared.Serve)
-	c.box.Shared.Connect(func(ctx context.Context, box envelope.Hash, talk func(net.Conn) error) error {
+	c.Handle(serviceCountyWide, c.box.Views.Shared.Serve)
+	c.box.Views.Shared.Connect(func(ctx context.Context, box envelope.Hash, talk func(net.Conn) error) error {
 		return c.Call(ctx, box, serviceCountyWide, talk)
 	})
 	c.Handle(serviceAudit, c.box.System.Upkeep.ServeAuditCopy)
@@ -34,11 +34,11 @@ func (c coreLink) connect() {
 		return c.CallActive(ctx, box, serviceAudit, talk)
 	})
 	c.box.Features.Citizens.ConnectRoad(c.road)
-	c.box.ConnectCounty(c.Line)
-	c.box.ConnectLog(c)
-	c.box.ConnectReach(c)
-	c.box.ConnectCarriage(c)
-	c.box.ConnectLevel(c.Level)
+	c.box.Files.ConnectCounty(c.Line)
+	c.box.Ledger.ConnectLog(c)
+	c.box.Ledger.ConnectReach(c)
+	c.box.Files.ConnectCarriage(c)
+	c.box.Ledger.ConnectLevel(c.Level)
 	c.box.System.Upkeep.ConnectLineCertificate(c.certificateEnds)
 }
 

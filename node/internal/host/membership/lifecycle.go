@@ -13,7 +13,7 @@ import (
 
 // Open goes on as the member that the box is; a lone box is none.
 func (c *County) Open() error {
-	c.config.Organisation = c.box.Organisation()
+	c.config.Organisation = c.box.Ledger.Organisation()
 	m, err := cluster.Open(c.config)
 	if errors.Is(err, cluster.ErrAlone) {
 		return nil
@@ -43,7 +43,7 @@ func (c *County) Enter(how func(cluster.Config) (*cluster.Member, error)) error 
 	if err := c.box.RefuseTrial(); err != nil {
 		return err
 	}
-	if c.config.Organisation = c.box.Organisation(); c.config.Organisation == "" {
+	if c.config.Organisation = c.box.Ledger.Organisation(); c.config.Organisation == "" {
 		return errs.ErrNotSetUp
 	}
 	if former := c.member.Load(); former != nil {
@@ -73,7 +73,7 @@ func (c *County) enterAgain(former *cluster.Member, how func(cluster.Config) (*c
 		return nil
 	}
 	if failed := c.Open(); failed != nil {
-		c.box.Fail(failed)
+		c.box.Ledger.Fail(failed)
 	}
 	return words.Explain(err)
 }
@@ -112,7 +112,7 @@ func (c *County) Reopen() {
 	}
 	defer c.leave()()
 	if err := errors.Join(m.Close(), c.Open()); err != nil {
-		c.box.Fail(err)
+		c.box.Ledger.Fail(err)
 	}
 }
 

@@ -42,7 +42,7 @@ const turnLimit = 5 * time.Second
 
 // Joined returns the member, and waits for one that is reopening.
 func (c *County) Joined() (*cluster.Member, error) {
-	if c.box.Organisation() == "" {
+	if c.box.Ledger.Organisation() == "" {
 		return nil, errs.ErrNotSetUp
 	}
 	for end := time.Now().Add(turnLimit); ; time.Sleep(turnLimit / 100) {
@@ -93,7 +93,7 @@ func (c *County) FindBox(box string) (m *cluster.Member, origin envelope.Hash, e
 
 // Actor is who signs the commands that this box gives to the county.
 func (c *County) Actor() envelope.Actor {
-	return envelope.Actor{Organisation: c.box.Organisation(), Role: domain.RoleTechnician}
+	return envelope.Actor{Organisation: c.box.Ledger.Organisation(), Role: domain.RoleTechnician}
 }
 
 // Level is that of the rules which the county has in force, 0 while this box
@@ -165,7 +165,7 @@ func (c *County) Houses() map[string]countylink.TenantLink {
 func (c *County) Earlier(m *cluster.Member, self envelope.Hash) (all, left uint64, err error) {
 	lives, err := c.own.Lives()
 	for _, l := range lives {
-		if l.Incarnation < c.box.Federated() {
+		if l.Incarnation < c.box.Ledger.Federated() {
 			all += l.Last
 			left += l.Last - min(l.Last, m.Order().Acked(self, l.Incarnation).Seq)
 		}

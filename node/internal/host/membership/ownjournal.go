@@ -27,13 +27,13 @@ func (s *ownJournal) files() (dir, history string) {
 // Lives implements cluster.Journal: live work first, then what was said
 // alone, from its beginning.
 func (s *ownJournal) Lives() ([]cluster.Life, error) {
-	present, last := s.box.Said()
+	present, last := s.box.Ledger.LastWrite()
 	ended, err := s.endedLives(present)
 	if err != nil {
 		return nil, err
 	}
 	lost := map[uint32]uint64{}
-	for _, f := range s.box.Forks() {
+	for _, f := range s.box.Ledger.Forks() {
 		lost[f.Incarnation] = f.From
 	}
 	var live, old []cluster.Life
@@ -41,7 +41,7 @@ func (s *ownJournal) Lives() ([]cluster.Life, error) {
 		if from, forked := lost[l.Incarnation]; forked {
 			l.Last = from - 1
 		}
-		if l.Incarnation >= s.box.Federated() {
+		if l.Incarnation >= s.box.Ledger.Federated() {
 			live = append(live, cluster.Life(l))
 		} else {
 			old = append(old, cluster.Life(l))
@@ -53,8 +53,8 @@ func (s *ownJournal) Lives() ([]cluster.Life, error) {
 
 // Forks implements cluster.Journal.
 func (s *ownJournal) Forks() (forks []cluster.Fork, err error) {
-	present, last := s.box.Said()
-	for _, f := range s.box.Forks() {
+	present, last := s.box.Ledger.LastWrite()
+	for _, f := range s.box.Ledger.Forks() {
 		fork := cluster.Fork{Incarnation: f.Incarnation, From: f.From, Through: f.Through}
 		if all := f.Through - f.From + 1; f.Again == present && last < all {
 			fork.Left = all - last
@@ -66,7 +66,7 @@ func (s *ownJournal) Forks() (forks []cluster.Fork, err error) {
 
 // Hash implements cluster.Journal.
 func (s *ownJournal) Hash(incarnation uint32, seq uint64) (envelope.Hash, error) {
-	return s.box.HashAt(incarnation, seq)
+	return s.box.Ledger.HashAt(incarnation, seq)
 }
 
 // endedLives reads once per incarnation what does not change any more.
@@ -77,7 +77,7 @@ func (s *ownJournal) endedLives(present uint32) ([]journal.Life, error) {
 		return s.ended, nil
 	}
 	dir, history := s.files()
-	ended, err := journal.Lives(nil, dir, history, s.box.OriginHash(), present)
+	ended, err := journal.Lives(nil, dir, history, s.box.Ledger.OriginHash(), present)
 	if err == nil {
 		s.present, s.ended = present, ended
 	}
@@ -87,8 +87,8 @@ func (s *ownJournal) endedLives(present uint32) ([]journal.Life, error) {
 // Follow implements cluster.Journal.
 func (s *ownJournal) Follow(incarnation uint32, from uint64) cluster.Follower {
 	dir, history := s.files()
-	return journal.Follow(nil, dir, history, s.box.OriginHash(), incarnation, from)
+	return journal.Follow(nil, dir, history, s.box.Ledger.OriginHash(), incarnation, from)
 }
 
 // Written implements cluster.Journal.
-func (s *ownJournal) Written() <-chan struct{} { return s.box.Written() }
+func (s *ownJournal) Written() <-chan struct{} { return s.box.Ledger.Written() }

@@ -59,6 +59,6 @@ func (c *County) Answer(conn net.Conn, question any, answer func() any) {
 		err = json.NewEncoder(conn).Encode(answer())
 	}
 	if err != nil {
-		c.box.Log.Debug("a question of another box is not answered", "err", err)
+		c.box.Ledger.Log.Debug("a question of another box is not answered", "err", err)
 	}
 }

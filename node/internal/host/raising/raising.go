@@ -286,7 +286,7 @@ func (r *Raiser) raiseIfDue(ctx context.Context) error {
 	if err != nil && r.box.Level() < envelope.Level {
 		return err
 	}
-	return errors.Join(err, r.box.Note(audit.Entry{Action: "county_level", Object: strconv.Itoa(envelope.Level), Result: "ok",
+	return errors.Join(err, r.box.AuditSystem(audit.Entry{Action: "county_level", Object: strconv.Itoa(envelope.Level), Result: "ok",
 		Role: domain.RoleBox, Organisation: r.box.Organisation()}))
 }
 

@@ -49,7 +49,7 @@ func (r *Recoverer) EarlierCodes(m *cluster.Member) ([]api.CountyKept, error) {
 	kept, err := m.EarlierCodes()
 	out := []api.CountyKept{}
 	for organisation, version := range kept {
-		out = append(out, api.CountyKept{Organisation: organisation, OrganisationName: r.box.NameOf(organisation), Version: version})
+		out = append(out, api.CountyKept{Organisation: organisation, OrganisationName: r.box.Lookup.NameOf(organisation), Version: version})
 	}
 	slices.SortFunc(out, func(a, b api.CountyKept) int { return strings.Compare(a.Organisation, b.Organisation) })
 	return out, err

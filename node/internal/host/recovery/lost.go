@@ -32,7 +32,7 @@ func (r *Recoverer) Lost(lang string) ([]api.LostDecision, error) {
 			api.LostDecision{
 				ID:    u.ID(),
 				Title: what.say.In(lang),
-				By:    r.box.NameOf(actor.Organisation) + " " + r.box.RoleName(actor.Role, lang),
+				By:    r.box.Lookup.NameOf(actor.Organisation) + " " + r.box.Lookup.RoleName(actor.Role, lang),
 				At:    at,
 				Why:   words.Describe(u.Reason, lang),
 				Help:  what.help.In(lang),
@@ -61,7 +61,7 @@ func (r *Recoverer) wish(m *cluster.Member, command *envelope.Command) (w wanted
 		if err != nil {
 			return w, by, at, err
 		}
-		return wanted{r.box.StepName(op), onMatter}, op.Actor, op.At, nil
+		return wanted{r.box.Lookup.StepName(op), onMatter}, op.Actor, op.At, nil
 	}
 	k, err := envelope.DecodeControl(command.Control.Control)
 	if err != nil {
@@ -69,7 +69,7 @@ func (r *Recoverer) wish(m *cluster.Member, command *envelope.Command) (w wanted
 	}
 	box := func(o envelope.Hash) string {
 		if member, known := m.Order().Member(o); known {
-			return r.box.NameOf(member.Box.Organisation)
+			return r.box.Lookup.NameOf(member.Box.Organisation)
 		}
 		return words.Origin(o)[:8]
 	}
@@ -78,14 +78,15 @@ func (r *Recoverer) wish(m *cluster.Member, command *envelope.Command) (w wanted
 	case k.Remove != nil:
 		w.say = words.Format("把“%s”的机器移出县级联网", "take the box of %s out of the county", box(k.Remove.Origin))
 	case k.Seat != nil:
-		w.say = words.Format("把“%s”的席位交给“%s”的机器", "give the seat of %s to the box of %s", r.box.NameOf(k.Seat.Custodian), box(k.Seat.Origin))
+		w.say = words.Format("把“%s”的席位交给“%s”的机器", "give the seat of %s to the box of %s", r.box.Lookup.NameOf(k.Seat.Custodian),
+			box(k.Seat.Origin))
 	case k.Standby != nil && k.Standby.Origin.IsZero():
-		w.say = words.Format("取消“%s”的候补机器", "take back who stands by for %s", r.box.NameOf(k.Standby.Custodian))
+		w.say = words.Format("取消“%s”的候补机器", "take back who stands by for %s", r.box.Lookup.NameOf(k.Standby.Custodian))
 	case k.Standby != nil:
 		w.say = words.Format(
 			"指定“%s”的候补：“%s”的机器",
 			"name who stands by for %s: the box of %s",
-			r.box.NameOf(k.Standby.Custodian),
+			r.box.Lookup.NameOf(k.Standby.Custodian),
 			box(k.Standby.Origin),
 		)
 	case k.Code != nil:

@@ -44,8 +44,8 @@ func (r *Recoverer) Problems(m *cluster.Member) (out []domain.Text, err error) {
 	lacking, err := m.Undeposited()
 	var names []string
 	for _, organisation := range lacking {
-		if (m.Order().Governs(m.Self()) || organisation == r.box.Organisation()) && !r.aboutToDeposit(organisation) {
-			names = append(names, r.box.NameOf(organisation))
+		if (m.Order().Governs(m.Self()) || organisation == r.box.Ledger.Organisation()) && !r.aboutToDeposit(organisation) {
+			names = append(names, r.box.Lookup.NameOf(organisation))
 		}
 	}
 	if len(names) > 0 {

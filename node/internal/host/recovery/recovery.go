@@ -75,7 +75,8 @@ func (r *Recoverer) reaches(m *cluster.Member, all []cluster.Reach) []api.County
 
 func (r *Recoverer) reach(m *cluster.Member, origin envelope.Hash) api.CountyReach {
 	member, _ := m.Order().Member(origin)
-	return api.CountyReach{Origin: words.Origin(origin), Organisation: member.Box.Organisation, Name: r.box.NameOf(member.Box.Organisation)}
+	return api.CountyReach{Origin: words.Origin(origin), Organisation: member.Box.Organisation,
+		Name: r.box.Lookup.NameOf(member.Box.Organisation)}
 }
 
 // Retire takes the dead box of an organisation out of the county.
@@ -97,17 +98,18 @@ func (r *Recoverer) Replace(ctx context.Context, token, code, listen string, add
 	if err != nil {
 		return words.Explain(err)
 	}
-	if own := r.box.Organisation(); own != "" && own != t.Organisation { // before the token is used up
+	if own := r.box.Ledger.Organisation(); own != "" && own != t.Organisation { // before the token is used up
 		return words.OtherOrganisation(t, own)
 	}
-	if r.county.Member() == nil && !r.box.InCounty() && !r.box.SetupNeeded() { // its people and the dead one's would shut each other out
+	if r.county.Member() == nil && !r.box.Ledger.InCounty() && !r.box.Ledger.SetupNeeded() {
+		// its people and the dead one's would shut each other out
 		return words.Refusal("set_up_already")
 	}
 	escrow, key, err := cluster.Escrow(ctx, r.county.Config(), token, code)
 	if err != nil {
 		return words.Explain(err)
 	}
-	if err := r.box.Inherit(escrow, key); err != nil {
+	if err := r.box.Custody.Inherit(escrow, key); err != nil {
 		return err
 	}
 	return r.county.Enter(func(config cluster.Config) (*cluster.Member, error) {

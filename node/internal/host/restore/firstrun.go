@@ -81,7 +81,7 @@ func (r FirstRun) Receive(in io.Reader) (api.StoredBackup, error) {
 	err := backup.Save(r.upload(), func(w io.Writer) error {
 		const piece = 8 << 20
 		for {
-			if err := r.box.Storage.Space.Take(piece); err != nil {
+			if err := r.box.Ledger.Storage.Space.Take(piece); err != nil {
 				return err
 			}
 			if _, err := io.CopyN(w, in, piece); errors.Is(err, io.EOF) {
@@ -104,7 +104,7 @@ func (r FirstRun) Receive(in io.Reader) (api.StoredBackup, error) {
 
 // Restore unpacks beside the running box, which the next start replaces.
 func (r FirstRun) Restore(ctx context.Context, path, key string) error {
-	_, err := unpack(ctx, path, key, filepath.Join(r.dir, stagedDir), nil, false, r.box.ID)
+	_, err := unpack(ctx, path, key, filepath.Join(r.dir, stagedDir), nil, false, r.box.Ledger.ID)
 	var small *backup.RoomError
 	switch {
 	case errors.Is(err, backup.ErrKey):

@@ -113,8 +113,8 @@ func (k *Keeper) servingHere(ctx context.Context, organisation string) serving {
 	}
 	ctx, cancel := context.WithTimeout(ctx, catchUpLimit)
 	defer cancel()
-	if err := errors.Join(m.CatchUp(ctx), k.box.Settled(ctx)); err != nil {
-		link, _ := k.box.CountyLink()
+	if err := errors.Join(m.CatchUp(ctx), k.box.Ledger.Sync(ctx)); err != nil {
+		link, _ := k.box.Ledger.CountyLink()
 		switch {
 		case link.Halted || link.Removed:
 			return serving{Why: link.Words().State}
@@ -123,7 +123,7 @@ func (k *Keeper) servingHere(ctx context.Context, organisation string) serving {
 		}
 		return serving{words.Format("正在向县里确认数据已收齐", "it waits for the county to confirm that it has all data"), true}
 	}
-	if !k.box.Sits(organisation) {
+	if !k.box.Ledger.HoldsSeat(organisation) {
 		return serving{Why: words.Format("席位现在在另一台机器上", "another box has the seat now")}
 	}
 	return serving{Why: k.lackOfKeys(organisation)}
@@ -131,17 +131,17 @@ func (k *Keeper) servingHere(ctx context.Context, organisation string) serving {
 
 // lackOfKeys is empty if the box has an organisation's keys.
 func (k *Keeper) lackOfKeys(organisation string) domain.Text {
-	if _, has := k.box.ID.Keys(organisation); has {
+	if _, has := k.box.Ledger.ID.Keys(organisation); has {
 		return domain.Text{}
 	}
 	return words.Format("该机有%s的席位，但没有它的钥匙，它的人员和外部系统还用不了。请在该机执行 fengqiao county seat take %s",
 		"the box has the seat of %s without its keys, so its people and other systems are not served. "+
-			"Run \"fengqiao county seat take %s\" on that box", k.box.NameOf(organisation), organisation)
+			"Run \"fengqiao county seat take %s\" on that box", k.box.Lookup.NameOf(organisation), organisation)
 }
 
 // Unserved reports each seat that this box holds without the keys.
 func (k *Keeper) Unserved() (failing []assembly.FailingCheck) {
-	for _, organisation := range k.box.Policy.Load().SeatsOf(k.box.ID.Origin(), k.box.Organisation()) {
+	for _, organisation := range k.box.Ledger.Policy.Load().SeatsOf(k.box.Ledger.ID.Origin(), k.box.Ledger.Organisation()) {
 		if why := k.lackOfKeys(organisation); why.ZH != "" {
 			failing = append(failing, assembly.FailingCheck{Name: "seat", Title: CheckTitle, Text: why})
 		}

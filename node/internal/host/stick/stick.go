@@ -108,13 +108,13 @@ func (c *Carrier) bring(ctx context.Context, m *cluster.Member, command []byte, 
 	case ctx.Err() != nil || errors.Is(err, errs.ErrFull) || errors.Is(err, errs.ErrStopping):
 		return err
 	case err != nil:
-		c.box.Log.Warn("what was carried here is not taken", "origin", cmd.Range.Origin, "first", cmd.Range.First, "err", err)
+		c.box.Ledger.Log.Warn("what was carried here is not taken", "origin", cmd.Range.Origin, "first", cmd.Range.First, "err", err)
 		out.Refused += ops
 	case news:
 		out.New += ops
 	}
 	if member, ok := m.Order().Member(cmd.Range.Origin); ok {
-		if name := c.box.NameOf(member.Box.Organisation); !slices.Contains(out.From, name) {
+		if name := c.box.Lookup.NameOf(member.Box.Organisation); !slices.Contains(out.From, name) {
 			out.From = append(out.From, name)
 		}
 	}

@@ -85,7 +85,7 @@ func (b *Bundler) summary() boxSummary {
 	var memory runtime.MemStats
 	runtime.ReadMemStats(&memory)
 	s := boxSummary{Made: time.Now(), Release: b.from.Version, Go: runtime.Version(), OS: runtime.GOOS, Arch: runtime.GOARCH,
-		Processors: runtime.NumCPU(), MemoryBytes: memory.Sys, Organisation: b.box.Organisation(), RulesLevel: b.box.Level(),
+		Processors: runtime.NumCPU(), MemoryBytes: memory.Sys, Organisation: b.box.Ledger.Organisation(), RulesLevel: b.box.Ledger.Level(),
 		Jobs: b.box.Jobs()}
 	unread := func(part string, err error) {
 		if err != nil {
@@ -98,7 +98,7 @@ func (b *Bundler) summary() boxSummary {
 	for _, check := range h.Checks {
 		s.Checks = append(s.Checks, checkSummary{check.Name, check.OK})
 	}
-	s.DiskFree, s.Disk, err = b.box.Disk()
+	s.DiskFree, s.Disk, err = b.box.Ledger.Disk()
 	unread("disk", err)
 	county, err := b.from.Status("en")
 	if unread("county", err); county.Joined {
@@ -173,7 +173,7 @@ func (b *Bundler) SupportBundle(ctx context.Context, box string) (name string, b
 	}
 	if box == "" || origin == m.Self() {
 		bundle, err = b.ownBundle()
-		return named(b.box.Organisation()), bundle, err
+		return named(b.box.Ledger.Organisation()), bundle, err
 	}
 	if !m.Order().Governs(m.Self()) {
 		return "", nil, errNotCountys
@@ -187,7 +187,7 @@ func (b *Bundler) SupportBundle(ctx context.Context, box string) (name string, b
 		return err
 	})
 	if err != nil {
-		b.box.Log.Warn("a support bundle did not arrive", "box", origin, "err", err)
+		b.box.Ledger.Log.Warn("a support bundle did not arrive", "box", origin, "err", err)
 		return "", nil, errNoBundle
 	}
 	member, _ := m.Order().Member(origin)
@@ -210,10 +210,10 @@ func (b *Bundler) serveSupport(_ context.Context, from envelope.Hash, conn net.C
 	if err != nil {
 		entry.Result = "refused"
 	}
-	if err = errors.Join(err, b.box.Note(entry), conn.SetDeadline(time.Now().Add(supportLimit))); err == nil {
+	if err = errors.Join(err, b.box.Ledger.AuditSystem(entry), conn.SetDeadline(time.Now().Add(supportLimit))); err == nil {
 		_, err = conn.Write(bundle)
 	}
 	if err != nil {
-		b.box.Log.Warn("a support bundle was not sent", "box", from, "err", err)
+		b.box.Ledger.Log.Warn("a support bundle was not sent", "box", from, "err", err)
 	}
 }

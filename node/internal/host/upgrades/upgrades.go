@@ -22,7 +22,7 @@ const serviceUpgrade = "upgrade"
 // NewAgent returns the agent of a box, and lets the county's box reach it. It fills in o.Box and o.Jobs.
 // The agent asks web whether the box is ready.
 func NewAgent(box *assembly.Box, county *membership.County, web http.Handler, o rollout.Options) *rollout.Agent {
-	o.Box, o.Jobs = upgradedBox{box, county, web}, &box.Added.Jobs
+	o.Box, o.Jobs = upgradedBox{box, county, web}, &box.Ledger.Added.Jobs
 	agent := rollout.New(o)
 	county.Handle(serviceUpgrade, agent.Serve)
 	return agent
@@ -37,11 +37,13 @@ type upgradedBox struct {
 
 // Level is none before the first set-up, which may choose a lower one than the newest.
 func (b upgradedBox) Level() uint16 {
-	if b.Organisation() == "" {
+	if b.Ledger.Organisation() == "" {
 		return 0
 	}
-	return b.Box.Level()
+	return b.Box.Ledger.Level()
 }
+
+func (b upgradedBox) Room(bytes int64) error { return b.Ledger.Room(bytes) }
 
 func (b upgradedBox) Ready() bool {
 	answer := statusOnly{header: http.Header{}}
@@ -61,7 +63,7 @@ func (s *statusOnly) WriteHeader(status int)      { s.status = status }
 func (s *statusOnly) Write(b []byte) (int, error) { return len(b), nil }
 
 func (b upgradedBox) Ordered(version string) error {
-	return b.NoteCounty(envelope.RecordID{}, "upgrade_ordered", version, nil)
+	return b.Views.NoteCounty(envelope.RecordID{}, "upgrade_ordered", version, nil)
 }
 
 func (b upgradedBox) Linked() bool {
@@ -75,18 +77,18 @@ func (b upgradedBox) Governs(box envelope.Hash) bool {
 }
 
 func (b upgradedBox) MayGovern() bool {
-	return b.InCounty() && (b.county.Level() == 0 || b.Governs(b.ID.Origin()))
+	return b.Ledger.InCounty() && (b.county.Level() == 0 || b.Governs(b.Ledger.ID.Origin()))
 }
 
 func (b upgradedBox) Members() (out []rollout.Member) {
-	m, self := b.county.Member(), b.ID.Origin()
+	m, self := b.county.Member(), b.Ledger.ID.Origin()
 	if m == nil || !m.Order().Governs(self) {
 		return nil
 	}
 	for _, member := range m.Order().Members() {
 		if box := member.Box; member.Ended == 0 {
 			origin := box.Origin()
-			out = append(out, rollout.Member{Origin: origin, Name: b.NameOf(box.Organisation), Build: box.Build, Self: origin == self})
+			out = append(out, rollout.Member{Origin: origin, Name: b.Lookup.NameOf(box.Organisation), Build: box.Build, Self: origin == self})
 		}
 	}
 	return out
@@ -102,7 +104,7 @@ func (b upgradedBox) Call(ctx context.Context, box envelope.Hash, talk func(net.
 
 // LastBackup also counts an archive on the box's own disk, since an upgrade puts the data at risk and not the disk.
 func (b upgradedBox) LastBackup() (int64, error) {
-	last, err := b.Box.LastBackup()
+	last, err := b.Box.Custody.LastBackup()
 	return max(last, b.System.Upkeep.NewestNightly()), err
 }
 

@@ -17,7 +17,7 @@ func (b Model) CallOuts(tenant string) (out []*domain.Record, err error) {
 		return nil, err
 	}
 	for _, h := range hits {
-		r, err := b.app.Records.Get(h.ID)
+		r, err := b.app.Records.Record(h.ID)
 		if err != nil {
 			return nil, err
 		}

@@ -91,7 +91,7 @@ func (b Model) ResponsesTo(event *domain.Record) (responses []*domain.Record, er
 // rings there.
 func (b Model) askedAbove(id envelope.RecordID, step string, in matter.Input) string {
 	targets, _ := matter.StringList(in.Inputs["targets"])
-	r, err := b.app.Records.Get(id)
+	r, err := b.app.Records.Record(id)
 	if err != nil || len(targets) == 0 {
 		return step
 	}

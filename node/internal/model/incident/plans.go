@@ -112,7 +112,7 @@ func (b Model) answers() (map[string][]string, error) {
 	}
 	v := b.app.Views.For(policy.Caller{})
 	for _, h := range hits {
-		r, err := b.app.Records.Get(h.ID)
+		r, err := b.app.Records.Record(h.ID)
 		if err != nil {
 			return nil, err
 		}
@@ -145,7 +145,7 @@ func (b Model) OwnPlans() ([]*domain.Record, error) {
 	}
 	out := make([]*domain.Record, len(hits))
 	for i, h := range hits {
-		if out[i], err = b.app.Records.Get(h.ID); err != nil {
+		if out[i], err = b.app.Records.Record(h.ID); err != nil {
 			return nil, err
 		}
 	}

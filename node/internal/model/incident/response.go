@@ -271,7 +271,7 @@ func (v *Viewer) reportState(f lookup.Found, about *api.Response, text *textsOf)
 	if above != "" {
 		out.To, out.Phone = v.view.Policy.Name(above), v.app.Directory.UnitPhone(v.view.Policy, above)
 	}
-	if line, joined := v.app.Node.CountyLink(); joined {
+	if line, joined := v.app.Node.LinkStatus(); joined {
 		condition := line.Condition(time.UnixMilli(v.view.Now))
 		out.Cut = condition != countylink.Well && condition != countylink.Copied
 	}
@@ -432,7 +432,7 @@ func (v *Viewer) unaccepted(r *domain.Record) (n int, err error) {
 		return 0, err
 	}
 	for _, h := range hits {
-		e, err := v.app.Records.Get(h.ID)
+		e, err := v.app.Records.Record(h.ID)
 		if err != nil {
 			return 0, err
 		}

@@ -29,7 +29,7 @@ func (b Model) lastUnsigned(r *domain.Record, unit string) (*domain.Record, matt
 	var last *domain.Record
 	for nth := int64(0); ; nth++ {
 		next := unsignedAlarm(r, unit, nth)
-		ring, err := b.app.Records.Get(next.ID())
+		ring, err := b.app.Records.Record(next.ID())
 		if errors.Is(err, errs.ErrNotFound) {
 			return last, next, nil
 		}
@@ -59,7 +59,7 @@ func (b Model) RingUnsigned(ctx context.Context, custodian string, now int64) er
 	}
 	var failed error
 	for _, h := range hits {
-		r, err := b.app.Records.Get(h.ID)
+		r, err := b.app.Records.Record(h.ID)
 		if err != nil {
 			failed = errors.Join(failed, err)
 			continue

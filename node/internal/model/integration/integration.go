@@ -135,13 +135,13 @@ func (b *Service) Each(ctx context.Context, tenant, kind string, visit func(*dom
 	if err := b.app.Records.Refresh(); err != nil {
 		return err
 	}
-	rows := b.app.Records.Merge(false, records.KeyOf("c", tenant, kind))
+	rows := b.app.Records.MergeIndexes(false, records.KeyOf("c", tenant, kind))
 	for {
 		hit, more, err := rows.Next()
 		if err = cmp.Or(err, ctx.Err()); err != nil || !more {
 			return err
 		}
-		r, err := b.app.Records.Get(hit.ID)
+		r, err := b.app.Records.Record(hit.ID)
 		if err == nil {
 			more, err = visit(r)
 		}

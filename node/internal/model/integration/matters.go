@@ -39,7 +39,7 @@ func (s *System) TicketID(number string) envelope.RecordID {
 
 // Find is nil for a record that is not there.
 func (b *Service) Find(id envelope.RecordID) (*domain.Record, error) {
-	r, err := b.app.Records.Get(id)
+	r, err := b.app.Records.Record(id)
 	if errors.Is(err, errs.ErrNotFound) {
 		return nil, nil
 	}
@@ -49,7 +49,7 @@ func (b *Service) Find(id envelope.RecordID) (*domain.Record, error) {
 // Leading is the matter that is worked on in the place of one that was merged.
 func (b *Service) Leading(r *domain.Record) (_ *domain.Record, err error) {
 	for err == nil && r.Merged() {
-		r, err = b.app.Records.Get(r.Parent)
+		r, err = b.app.Records.Record(r.Parent)
 	}
 	return r, err
 }

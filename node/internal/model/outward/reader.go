@@ -42,7 +42,7 @@ func (rd Reader) Open(t *Text) (string, error) {
 
 // Find returns a matter with its kind, or nil if it has not reached this box.
 func (rd Reader) Find(id envelope.RecordID) (*domain.Record, *domain.Definition, error) {
-	r, err := rd.app.Records.Get(id)
+	r, err := rd.app.Records.Record(id)
 	if errors.Is(err, errs.ErrNotFound) {
 		return nil, nil, nil
 	}

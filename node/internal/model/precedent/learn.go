@@ -72,13 +72,13 @@ func (b *Precedents) closedMatters(ctx context.Context, s subject) (out []closed
 	if err := b.app.Records.Refresh(); err != nil {
 		return nil, err
 	}
-	rows := b.app.Records.Merge(false, lists...)
+	rows := b.app.Records.MergeIndexes(false, lists...)
 	for looked := 0; looked < mostLookedAt && len(out) < mostMatters; looked++ {
 		hit, more, err := rows.Next()
 		if err = errors.Join(err, ctx.Err()); err != nil || !more {
 			return out, err
 		}
-		r, err := b.app.Records.Get(hit.ID)
+		r, err := b.app.Records.Record(hit.ID)
 		if err != nil {
 			return nil, err
 		}

@@ -130,7 +130,7 @@ func (b *Precedents) dropOutdated(ctx context.Context) error {
 
 // outdatedBy lists the subjects whose lesson must go because a record changed. After an import, lessons stay but are due again.
 func (b *Precedents) outdatedBy(id envelope.RecordID) (outdated []subject, err error) {
-	r, err := b.app.Records.Get(id)
+	r, err := b.app.Records.Record(id)
 	if err != nil && !errors.Is(err, errs.ErrNotFound) {
 		return nil, err
 	}

@@ -158,8 +158,8 @@ func TestHistoryJoinsTheResponsibilityList(t *testing.T) {
 		if err != nil || saved.Learned.Types.Choices[0].Value != "06" || saved.Items[0].Unsure != (want == "") {
 			t.Fatalf("%s: %+v, %v", title, saved, err)
 		}
-		found, _, err := b.Find(b.People["duty"], view.Query{}, r.ID)
-		v := b.Viewer(b.People["duty"])
+		found, _, err := b.Views.Find(b.People["duty"], view.Query{}, r.ID)
+		v := b.Views.For(b.People["duty"])
 		unit, failed := precedent.LikelyUnit.Of(app.New(v.Box))(t.Context(), v)(found)
 		if err != nil || failed != nil || unit.Code != want {
 			t.Errorf("%s: the row sends it to %q: %v, %v", title, unit.Code, err, failed)

@@ -135,7 +135,7 @@ func (b *Precedents) reasons(
 ) (cases []PastCase, stands bool, err error) {
 	cases = []PastCase{}
 	for _, at := range choice.Similar {
-		r, err := b.app.Records.Get(l.matters[at])
+		r, err := b.app.Records.Record(l.matters[at])
 		if errors.Is(err, errs.ErrNotFound) {
 			continue
 		}

@@ -13,7 +13,7 @@ func (b Model) Last(tenant string) (*domain.Record, error) {
 			return nil, err
 		}
 		for _, h := range hits {
-			r, err := b.app.Records.Get(h.ID)
+			r, err := b.app.Records.Record(h.ID)
 			if err != nil || r.Custodian == tenant && r.State != "cancelled" {
 				return r, err
 			}

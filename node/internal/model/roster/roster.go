@@ -53,7 +53,7 @@ func (b Model) Shifts(from, to int64) ([]*domain.Record, error) {
 			if ledger.DueOfKey(h.Key) >= to {
 				return out, nil
 			}
-			r, err := b.app.Records.Get(h.ID)
+			r, err := b.app.Records.Record(h.ID)
 			if err != nil {
 				return nil, err
 			}

@@ -97,7 +97,7 @@ func (v *Viewer) Serves(shift *domain.Record, id envelope.RecordID) bool {
 	if !a.Active() || atDesk(a.Grants) {
 		return a.Active()
 	}
-	account, err := v.app.Records.Get(id) // A roster may also name people who never had such a role. In doubt they are shown.
+	account, err := v.app.Records.Record(id) // A roster may also name people who never had such a role. In doubt they are shown.
 	return err != nil || !slices.ContainsFunc(account.Steps, func(e domain.Entry) bool {
 		was, _ := e.Was[domain.FieldGrants].([]string)
 		return e.At >= shift.CreatedAt && atDesk(policy.GrantsOf(was))

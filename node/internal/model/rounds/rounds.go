@@ -184,7 +184,7 @@ func (b Rounds) named(p *Plan, n int) (Stop, error) {
 	if err != nil || words != nil {
 		return s, err
 	}
-	if s.Entry, err = b.app.Records.Get(id); errors.Is(err, errs.ErrNotFound) {
+	if s.Entry, err = b.app.Records.Record(id); errors.Is(err, errs.ErrNotFound) {
 		return s, nil
 	}
 	return s, err

@@ -82,7 +82,7 @@ func (b *Lists) moverFor(l *List, before []*ImportJob) (policy.Caller, error) {
 			return c, nil
 		}
 	}
-	c := b.Technician()
+	c := b.Matters.Technician()
 	if len(people) > 0 {
 		c.Lang = people[0].Lang
 	}
@@ -95,7 +95,7 @@ func (b *Lists) moverFor(l *List, before []*ImportJob) (policy.Caller, error) {
 	}
 	for _, a := range p.Accounts {
 		able := policy.Caller{Subject: domain.Subject{User: a.ID, Grants: a.Grants}, Lang: c.Lang}
-		if a.Active() && a.Tenant == b.Organisation() && l.may(able) {
+		if a.Active() && a.Tenant == b.Ledger.Organisation() && l.may(able) {
 			return able, nil
 		}
 	}
@@ -104,7 +104,7 @@ func (b *Lists) moverFor(l *List, before []*ImportJob) (policy.Caller, error) {
 
 // rulesFor are the rules that hold when the lists before another stand.
 func (b *Lists) rulesFor(before []*ImportJob) (*policy.Policy, error) {
-	p := b.Policy.Load()
+	p := b.Ledger.Policy.Load()
 	if len(before) == 0 {
 		return p, nil
 	}
@@ -130,13 +130,13 @@ func (j *ImportJob) remember(b *Lists, row importRow, r *domain.Record) {
 	}
 	j.made = append(j.made, r)
 	if j.list.Def.ID == records.KindAccount {
-		b.Names.Store(r.ID, records.Text(row.In.Fields["name"]))
+		b.Lookup.Names.Store(r.ID, records.Text(row.In.Fields["name"]))
 	}
 }
 
 func (j *ImportJob) forgetNames(b *Lists) {
 	for _, r := range j.made {
-		b.Names.Delete(r.ID)
+		b.Lookup.Names.Delete(r.ID)
 	}
 	j.made = nil
 }
@@ -154,7 +154,7 @@ func (b *Lists) BringMove(callers ...policy.Caller) (api.MoveIn, error) {
 	m.running, m.problem, m.ended = true, domain.Text{}, make(chan struct{})
 	ended, lists := m.ended, slices.Clone(m.lists)
 	m.mu.Unlock()
-	b.Added.Jobs.Go("lists.import", func() {
+	b.Ledger.Added.Jobs.Go("lists.import", func() {
 		defer close(ended)
 		m.work.Lock()
 		defer m.work.Unlock()
@@ -163,7 +163,7 @@ func (b *Lists) BringMove(callers ...policy.Caller) (api.MoveIn, error) {
 			problem = failedSentence(err)
 		}
 		if err := b.guarded(b.rehearseMove); err != nil { // what is left, on the new ground
-			b.Log.Error("the rest of the move could not be tried", "err", err)
+			b.Ledger.Log.Error("the rest of the move could not be tried", "err", err)
 		}
 		m.mu.Lock()
 		defer m.mu.Unlock()
@@ -207,7 +207,7 @@ func (b *Lists) bringList(l *moving, c policy.Caller) domain.Text {
 		return domain.Text{ZH: "还有问题没有解决，已停在这里", EN: "it is not right yet; the move stopped here"}
 	}
 	if err := b.tryList(l, c, nil); err != nil {
-		b.Log.Error("a list of the move could not be tried", "err", err)
+		b.Ledger.Log.Error("a list of the move could not be tried", "err", err)
 		return failedSentence(err)
 	}
 	j.mu.Lock()

@@ -88,7 +88,7 @@ func (b *Lists) PutBundle(c policy.Caller, id string, body io.Reader) (api.Impor
 	case !slices.ContainsFunc(j.view.Fields, func(f api.ImportField) bool { return f.Key == filesColumn }):
 		return j.view, badBundle("no_files", "这种表格不能附带附件", "This list takes no attachments.")
 	}
-	if err := b.Storage.Space.Take(MaxBundle); err != nil {
+	if err := b.Ledger.Storage.Space.Take(MaxBundle); err != nil {
 		return j.view, err
 	}
 	fresh, err := b.readBundle(body)
@@ -120,11 +120,11 @@ func (b *Lists) readBundle(body io.Reader) (*Bundle, error) {
 
 // spoolArchive seals an archive into the spool, and opens it from there.
 func (b *Lists) spoolArchive(body io.Reader) (_ *Bundle, _ *zip.Reader, err error) {
-	if err := os.MkdirAll(b.Spool(), 0o700); err != nil {
+	if err := os.MkdirAll(b.Files.TempDir(), 0o700); err != nil {
 		return nil, nil, err
 	}
 	out := &Bundle{ByPath: map[string]*Bundled{}, ByName: map[string][]*Bundled{}, Below: map[string][]*Bundled{}}
-	if out.file, err = os.CreateTemp(b.Spool(), "bundle-*"); err != nil {
+	if out.file, err = os.CreateTemp(b.Files.TempDir(), "bundle-*"); err != nil {
 		return nil, nil, err
 	}
 	defer func() {
@@ -368,11 +368,11 @@ func (b *Lists) attachRow(ctx context.Context, c policy.Caller, j *ImportJob, r 
 	defer func() {
 		if err != nil {
 			for _, h := range stored {
-				err = errors.Join(err, os.Remove(b.BlobPath(h)))
+				err = errors.Join(err, os.Remove(b.Files.BlobPath(h)))
 			}
 		}
 	}()
-	s, err := b.SealerFor(r.ID, r.Definition.ID, r, r.Custodian)
+	s, err := b.Custody.SealerFor(r.ID, r.Definition.ID, r, r.Custodian)
 	if err != nil {
 		return err
 	}
@@ -383,7 +383,7 @@ func (b *Lists) attachRow(ctx context.Context, c policy.Caller, j *ImportJob, r 
 		}
 		d := &matter.Draft{Caller: c, Def: j.list.Def, Ref: r.Definition, Record: r.ID}
 		d.Step, _ = j.list.Def.Step(records.StepAttach)
-		h, err := b.DraftFile(d, s, files.Upload{Name: path.Base(f.Path), Media: f.media, Body: in})
+		h, err := b.Matters.DraftFile(d, s, files.Upload{Name: path.Base(f.Path), Media: f.media, Body: in})
 		if err == nil {
 			stored = append(stored, h)
 		}
@@ -393,7 +393,7 @@ func (b *Lists) attachRow(ctx context.Context, c policy.Caller, j *ImportJob, r 
 		d.Open[domain.InImport] = j.view.ID
 		drafts = append(drafts, d)
 	}
-	made, err := b.SubmitAll(ctx, drafts)
+	made, err := b.Matters.Submit(ctx, drafts...)
 	if err != nil {
 		return err
 	}

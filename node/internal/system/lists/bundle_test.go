@@ -137,7 +137,7 @@ func TestScansComeWithTheList(t *testing.T) {
 		"旧3": "a.pdf=" + scan + "3a|b.txt=三乙|申请.pdf=" + scan + "1",
 		"旧4": "",
 	}
-	rows, err := b.ImportRows(job.ID, func(*domain.Record) bool { return true })
+	rows, err := b.Lookup.ImportRows(job.ID, func(*domain.Record) bool { return true })
 	if err != nil || len(rows) != 4 {
 		t.Fatal(rows, err)
 	}
@@ -168,7 +168,7 @@ func TestScansComeWithTheList(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	record, err := b.Record(id)
+	record, err := b.Ledger.Record(id)
 	if err != nil || record.Int("files") != 4 || len(record.Text("bundle")) != 64 {
 		t.Errorf("the job says %d files, archive %q (%v)", record.Int("files"), record.Text("bundle"), err)
 	}

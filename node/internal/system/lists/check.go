@@ -27,10 +27,10 @@ import (
 // BeginImport reads a file and says which column is which field, as far as
 // the headings leave no doubt.
 func (b *Lists) BeginImport(c policy.Caller, id, name string, data []byte) (api.Import, error) {
-	if b.SetupNeeded() {
+	if b.Ledger.SetupNeeded() {
 		return api.Import{}, errs.ErrNotSetUp
 	}
-	p := b.Policy.Load()
+	p := b.Ledger.Policy.Load()
 	l, err := b.ListOf(p, id, nil)
 	if err != nil {
 		return api.Import{}, err
@@ -47,7 +47,7 @@ func (b *Lists) BeginImport(c policy.Caller, id, name string, data []byte) (api.
 	defer b.ImportJobs.mu.Unlock()
 	b.ImportJobs.list = append(b.ImportJobs.list, j)
 	b.ImportJobs.forget()
-	err = b.NoteFor(
+	err = b.Ledger.AuditUser(
 		c.User,
 		audit.Entry{Action: "import_upload", ObjectKind: id, Object: j.view.ID, Result: "ok", Details: map[string]string{"sha256": j.hash}},
 	)
@@ -56,12 +56,12 @@ func (b *Lists) BeginImport(c policy.Caller, id, name string, data []byte) (api.
 
 // newJob reads a table, or one sheet of a workbook, as a list.
 func (b *Lists) newJob(c policy.Caller, id, part, name string, data []byte, hash string) (*ImportJob, error) {
-	p := b.Policy.Load()
+	p := b.Ledger.Policy.Load()
 	l, err := b.ListOf(p, id, nil)
 	if err != nil {
 		return nil, err
 	}
-	now, _ := b.Clock.Now()
+	now, _ := b.Ledger.Clock.Now()
 	j := &ImportJob{uploader: uploader{c.User, c.Lang}, hash: hash, list: l, data: data, company: company{sheet: part},
 		Record: matter.NewRecordID(),
 		view: api.Import{
@@ -70,7 +70,7 @@ func (b *Lists) newJob(c policy.Caller, id, part, name string, data []byte, hash
 			Title:     l.title.In(c.Lang),
 			State:     "mapping",
 			CreatedAt: now,
-			By:        b.StaffName(c.User),
+			By:        b.Lookup.StaffName(c.User),
 			Columns:   []api.ImportColumn{},
 			Fields:    []api.ImportField{},
 			Errors:    []api.ImportError{},
@@ -185,7 +185,7 @@ func (b *Lists) CheckImport(c policy.Caller, id string, in api.MappingInput) (ap
 	}
 	if in.SkipHidden != nil && *in.SkipHidden != j.view.SkipHidden {
 		j.view.SkipHidden = *in.SkipHidden
-		if err := b.readTable(b.Policy.Load(), j); err != nil {
+		if err := b.readTable(b.Ledger.Policy.Load(), j); err != nil {
 			return j.view, err
 		}
 	}
@@ -227,7 +227,7 @@ func (b *Lists) dryRun(c policy.Caller, j *ImportJob) error {
 		return err
 	}
 	j.forgetNames(b)
-	now, _ := b.Clock.Now()
+	now, _ := b.Ledger.Clock.Now()
 	j.Rows, j.view.Errors, j.view.ErrorCount, j.view.State = nil, []api.ImportError{}, 0, "mapping"
 	j.remarks, j.view.Notes, j.asked = remarks{}, nil, map[strangeWord]int{}
 	j.totals, j.tried = totals{}, 0

@@ -62,12 +62,12 @@ func listedKey(township, village string) string { return listedPrefix + township
 func (b *Lists) followCounty() {
 	b.countyList = facts.New(b.Ledger, divisionFacts, nil)
 	wake := make(chan struct{}, 1)
-	b.Added.Jobs.Add(jobs.Job{Name: "divisions.take", Every: takeEvery, Wake: wake, Run: b.takeVillages})
-	b.Added.Carried = append(b.Added.Carried, func(l *ledger.Load) {
+	b.Ledger.Added.Jobs.Add(jobs.Job{Name: "divisions.take", Every: takeEvery, Wake: wake, Run: b.takeVillages})
+	b.Ledger.Added.Carried = append(b.Ledger.Added.Carried, func(l *ledger.Load) {
 		isListed := func(row store.Row) bool {
 			r := row.Record
 			return r.IsFact() && r.Fact().Set == divisionFacts ||
-				r.Definition.ID == records.KindOrganisation && r.Text("code") == b.Organisation()
+				r.Definition.ID == records.KindOrganisation && r.Text("code") == b.Ledger.Organisation()
 		}
 		if county := l.Batch.County; county != nil && (county.Membership != nil || slices.ContainsFunc(l.Batch.Rows, isListed)) {
 			ledger.Signal(wake)
@@ -78,26 +78,26 @@ func (b *Lists) followCounty() {
 // PublishVillages puts the villages that the county's box knows on the county's list. It is called before the box
 // founds its county, where its own records of the townships' villages no longer count.
 func (b *Lists) PublishVillages(ctx context.Context) error {
-	p := b.Policy.Load()
+	p := b.Ledger.Policy.Load()
 	var rows []facts.Entry
-	for _, code := range p.Within(b.Organisation()) {
+	for _, code := range p.Within(b.Ledger.Organisation()) {
 		o, township := p.ByCode[code], p.TenantOf(code)
-		if o == nil || o.Level != domain.LevelVillage || o.Closed || township == b.Organisation() {
+		if o == nil || o.Level != domain.LevelVillage || o.Closed || township == b.Ledger.Organisation() {
 			continue
 		}
 		village := listedVillage{Code: code, Name: o.Name, Parent: o.Parent, Abbr: o.Abbr, Lng: o.Lng, Lat: o.Lat, Aliases: o.Aliases}
 		rows = append(rows, facts.Entry{Key: listedKey(township, code), Value: village})
 	}
-	return b.countyList.PutAll(ctx, b.Organisation(), rows)
+	return b.countyList.PutAll(ctx, b.Ledger.Organisation(), rows)
 }
 
 // takeVillages enters the county's list for each township that this box writes for, and exchanges the townships' details.
 func (b *Lists) takeVillages(ctx context.Context) (failed error) {
-	p := b.Policy.Load()
-	if p.Members == nil || b.Storage.Space.Take(0) != nil {
+	p := b.Ledger.Policy.Load()
+	if p.Members == nil || b.Ledger.Storage.Space.Take(0) != nil {
 		return nil
 	}
-	for _, township := range p.SeatsOf(b.ID.Origin(), b.Organisation()) {
+	for _, township := range p.SeatsOf(b.Ledger.ID.Origin(), b.Ledger.Organisation()) {
 		failed = errors.Join(failed, b.takeVillagesOf(ctx, p.Members.County, township))
 	}
 	return errors.Join(failed, b.offerDetails(ctx), b.takeDetails(ctx, p.Members.County))
@@ -120,7 +120,7 @@ func (b *Lists) takeVillagesOf(ctx context.Context, county, township string) err
 			return err
 		}
 		changed := village.Changed != 0 && village.Changed != last
-		if own := b.Policy.Load().ByCode[village.Code]; own == nil || changed && !own.Closed {
+		if own := b.Ledger.Policy.Load().ByCode[village.Code]; own == nil || changed && !own.Closed {
 			due = append(due, village.division())
 		}
 		if changed {

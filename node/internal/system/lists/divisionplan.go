@@ -38,11 +38,11 @@ func (b *Lists) planDivisions(rows []Division) (*divisionPlan, error) {
 }
 
 func (b *Lists) planDivision(plan *divisionPlan, tenants map[string]string, d Division) error {
-	p, keeper := b.Policy.Load(), rootOf(d)
+	p, keeper := b.Ledger.Policy.Load(), rootOf(d)
 	tenants[d.Code] = d.Code
 	if d.Level != domain.LevelCounty && d.Level != domain.LevelTownship {
 		tenants[d.Code] = cmp.Or(tenants[d.Parent], p.TenantOf(d.Parent))
-		if b.InCounty() {
+		if b.Ledger.InCounty() {
 			keeper = tenants[d.Code]
 		}
 	}
@@ -54,7 +54,7 @@ func (b *Lists) planDivision(plan *divisionPlan, tenants map[string]string, d Di
 	switch {
 	case err != nil:
 		return err
-	case changed && b.InCounty() && p.TenantOf(d.Code) != tenants[d.Code]: // A record cannot move to another township.
+	case changed && b.Ledger.InCounty() && p.TenantOf(d.Code) != tenants[d.Code]: // A record cannot move to another township.
 		plan.skip(d)
 	case b.writesFor(p, keeper):
 		plan.count(draft != nil, changed)
@@ -90,7 +90,7 @@ func addedByHand(p *policy.Policy, d Division) bool {
 
 // planSending puts a village on the county's list. differs tells that the township has it otherwise.
 func (b *Lists) planSending(plan *divisionPlan, d Division, township string, differs bool) error {
-	p, key := b.Policy.Load(), listedKey(township, d.Code)
+	p, key := b.Ledger.Policy.Load(), listedKey(township, d.Code)
 	var before listedVillage
 	wasListed, err := b.countyList.Get(b.countyCode(p), key, &before)
 	if err != nil {
@@ -104,7 +104,7 @@ func (b *Lists) planSending(plan *divisionPlan, d Division, township string, dif
 	}
 	row := listed(d)
 	if changed && p.Seat(township).Term > 0 { // A township that has not joined keeps the villages that it brings.
-		now, _ := b.Clock.Now()
+		now, _ := b.Ledger.Clock.Now()
 		row.Changed = max(now, before.Changed+1)
 	}
 	plan.count(true, changed)
@@ -131,17 +131,17 @@ func (plan *divisionPlan) skip(d Division) {
 
 // writesFor reports whether this box writes a tenant's organisations. One that has just joined knows only its own seat.
 func (b *Lists) writesFor(p *policy.Policy, tenant string) bool {
-	if b.InCounty() && p.Members == nil {
-		return tenant == b.Organisation()
+	if b.Ledger.InCounty() && p.Members == nil {
+		return tenant == b.Ledger.Organisation()
 	}
-	return b.Sits(tenant)
+	return b.Ledger.HoldsSeat(tenant)
 }
 
 func (b *Lists) countyCode(p *policy.Policy) string {
 	if p.Members != nil {
 		return p.Members.County
 	}
-	return rootOf(Division{Code: b.Organisation()})
+	return rootOf(Division{Code: b.Ledger.Organisation()})
 }
 
 // explainPlan returns the counts with a sentence on the rows that were skipped or sent.
@@ -162,7 +162,7 @@ func (b *Lists) explainPlan(plan *divisionPlan, lang string) api.DivisionCounts 
 	}
 	switch {
 	case counts.Sent == 0:
-	case b.Policy.Load().NeedLevel(domain.LevelFacts) == nil:
+	case b.Ledger.Policy.Load().NeedLevel(domain.LevelFacts) == nil:
 		note("其中 %d 个村（社区）交给所属乡镇的机器录入：在线的随即录入，其余的在加入或恢复联网时录入，之后才在这里显示。",
 			"Villages that go to their townships' boxes: %d. Each box enters them as soon as it has joined and is on the line, "+
 				"and then they appear here.", counts.Sent)

@@ -42,12 +42,12 @@ func (b *Lists) importDivisions(ctx context.Context, rows []Division, lang strin
 	}
 	const chunk = 200 // people write between the groups of a long import
 	for drafts := range slices.Chunk(plan.drafts, chunk) {
-		if _, err := b.SubmitAll(ctx, drafts); err != nil {
+		if _, err := b.Matters.Submit(ctx, drafts...); err != nil {
 			return plan.counts, err
 		}
 	}
 	if len(plan.sent) > 0 {
-		err = b.countyList.PutAll(ctx, b.countyCode(b.Policy.Load()), plan.sent)
+		err = b.countyList.PutAll(ctx, b.countyCode(b.Ledger.Policy.Load()), plan.sent)
 	}
 	return b.explainPlan(plan, lang), err
 }
@@ -69,14 +69,14 @@ func (b *Lists) draftDivision(d Division, keeper string) (_ *matter.Draft, chang
 	if d.Lng != 0 {
 		fields["point"] = map[string]any{"lng": d.Lng, "lat": d.Lat}
 	}
-	p := b.Policy.Load()
+	p := b.Ledger.Policy.Load()
 	old, ok := p.ByCode[d.Code]
 	if !ok {
-		id, err := b.OrganisationID(d.Code)
+		id, err := b.Matters.OrganisationID(d.Code)
 		if err != nil {
 			return nil, false, err
 		}
-		draft, err := b.DraftCreate(caller, id, records.KindOrganisation, "", matter.Input{Fields: fields})
+		draft, err := b.Matters.DraftCreate(caller, id, records.KindOrganisation, "", matter.Input{Fields: fields})
 		if err == nil {
 			draft.Open = open
 		}
@@ -85,7 +85,7 @@ func (b *Lists) draftDivision(d Division, keeper string) (_ *matter.Draft, chang
 	if policy.Successor(p, d.Code) != "" || !differs(old, d, open["parent"]) { // An older list must not undo a merger.
 		return nil, false, nil
 	}
-	draft, err := b.DraftStep(caller, old.Record, "amend", "", matter.Input{Fields: fields})
+	draft, err := b.Matters.DraftStep(caller, old.Record, "amend", "", matter.Input{Fields: fields})
 	if err == nil {
 		draft.Open = open
 	}
@@ -191,7 +191,7 @@ func (b *Lists) ReadDivisionList(
 	data []byte,
 	how DivisionReading,
 ) (api.DivisionCounts, error) {
-	def, _, _ := b.Policy.Load().Kind(records.KindOrganisation)
+	def, _, _ := b.Ledger.Policy.Load().Kind(records.KindOrganisation)
 	if !slices.ContainsFunc(c.Grants, func(g domain.Grant) bool { return domain.MayCreate(def, g) }) {
 		return api.DivisionCounts{}, errs.ErrForbidden
 	}
@@ -218,7 +218,7 @@ func (b *Lists) ReadDivisionList(
 	sum := sha256.Sum256(data)
 	return counts, errors.Join(
 		err,
-		b.NoteFor(c.User, audit.Entry{Action: "import_divisions", ObjectKind: records.KindOrganisation, Result: result,
+		b.Ledger.AuditUser(c.User, audit.Entry{Action: "import_divisions", ObjectKind: records.KindOrganisation, Result: result,
 			Details: map[string]string{
 				"sha256":  hex.EncodeToString(sum[:]),
 				"new":     strconv.Itoa(counts.New),

@@ -32,12 +32,12 @@ func TestDivisionsAreShownFirst(t *testing.T) {
 	how.Columns = map[string]string{"区划号": "区划代码", "#2": "name", "哪一级": "level"}
 	how.Words = map[string]string{"街道办": "乡镇"}
 	read(1)
-	if _, known := b.Policy.Load().ByCode["330681109299"]; known {
+	if _, known := b.Ledger.Policy.Load().ByCode["330681109299"]; known {
 		t.Error("a dry run made a village")
 	}
 	how.Dry = false
 	read(1)
-	if o := b.Policy.Load().ByCode["330681109299"]; o == nil || o.Name != "新村" || o.Parent != fixture.Fengqiao {
+	if o := b.Ledger.Policy.Load().ByCode["330681109299"]; o == nil || o.Name != "新村" || o.Parent != fixture.Fengqiao {
 		t.Errorf("%+v", o)
 	}
 }

@@ -45,7 +45,7 @@ func (t *Table) Output() sheet.Output {
 // brings. A list's position is part of its file name, so a list that a new
 // release ships must be appended after all of these.
 func (b *Lists) Exports() []string {
-	p := b.Policy.Load()
+	p := b.Ledger.Policy.Load()
 	out, others := []string{ListDivisions}, []string{}
 	for _, id := range slices.Concat(masterLists, p.TableKinds()) { // before the set-up most kinds are not in force
 		if _, err := b.ListOf(p, id, nil); err == nil {
@@ -101,11 +101,11 @@ func (b *Lists) ExportWithAccusations(ctx context.Context, id, reason string) (T
 
 // CountAccusations returns how many records of a list ExportFor leaves out.
 func (b *Lists) CountAccusations(ctx context.Context, id string) (n int, err error) {
-	def, _, known := b.Policy.Load().Kind(id)
+	def, _, known := b.Ledger.Policy.Load().Kind(id)
 	if !known {
 		return 0, nil
 	}
-	if err := b.Listed(); err != nil {
+	if err := b.Ledger.Refresh(); err != nil {
 		return 0, err
 	}
 	err = b.eachOf(ctx, id, func(r *domain.Record) error {
@@ -123,19 +123,19 @@ func (b *Lists) revealsAccusation(def *domain.Definition, r *domain.Record) (boo
 	if domain.Accuses(def, r) {
 		return true, nil
 	}
-	_, excerpts, err := b.ExcerptsOf(r)
+	_, excerpts, err := b.Matters.ExcerptsOf(r)
 	if err != nil {
 		return false, err
 	}
 	for _, excerpt := range excerpts {
-		origin, err := b.Record(excerpt.From)
+		origin, err := b.Ledger.Record(excerpt.From)
 		if errors.Is(err, errs.ErrNotFound) {
 			continue // The matter has not reached this box.
 		}
 		if err != nil {
 			return false, err
 		}
-		if def, known := b.Policy.Load().Definition(origin.Definition); !known || domain.Accuses(def, origin) {
+		if def, known := b.Ledger.Policy.Load().Definition(origin.Definition); !known || domain.Accuses(def, origin) {
 			return true, nil
 		}
 	}
@@ -144,7 +144,7 @@ func (b *Lists) revealsAccusation(def *domain.Definition, r *domain.Record) (boo
 
 func (b *Lists) export(ctx context.Context, id, reason string, withAccusations bool) (Table, error) {
 	out, accusations := Table{List: id}, 0
-	err := b.Listed()
+	err := b.Ledger.Refresh()
 	if err != nil {
 		return out, err
 	}
@@ -164,7 +164,7 @@ func (b *Lists) export(ctx context.Context, id, reason string, withAccusations b
 	if accusations > 0 {
 		details["accusations"] = strconv.Itoa(accusations)
 	}
-	return out, b.NoteFor(envelope.RecordID{}, audit.Entry{Action: "export", ObjectKind: id, Result: "ok", Details: details})
+	return out, b.Ledger.AuditUser(envelope.RecordID{}, audit.Entry{Action: "export", ObjectKind: id, Result: "ok", Details: details})
 }
 
 func compareRows(a, b []sheet.Cell) int {
@@ -173,7 +173,7 @@ func compareRows(a, b []sheet.Cell) int {
 
 // exportList fills a table, and returns how many accusations it holds.
 func (b *Lists) exportList(ctx context.Context, out *Table, withAccusations bool) (accusations int, err error) {
-	p := b.Policy.Load()
+	p := b.Ledger.Policy.Load()
 	l, err := b.exportOf(p, out.List, nil)
 	if err != nil {
 		return 0, err
@@ -251,18 +251,18 @@ func groupColumns(def *domain.Definition, r *domain.Record) []string {
 func (b *Lists) eachOf(ctx context.Context, kind string, visit func(*domain.Record) error) error {
 	var after []byte
 	for {
-		hits, err := b.Store.Scan(records.KeyOf("k", kind), after, false, 500)
+		hits, err := b.Ledger.Store.Scan(records.KeyOf("k", kind), after, false, 500)
 		if err = cmp.Or(err, ctx.Err()); err != nil {
 			return err
 		}
 		for _, h := range hits {
 			after = h.Key
-			r, err := b.Record(h.ID)
+			r, err := b.Ledger.Record(h.ID)
 			if err != nil {
 				return err
 			}
-			counts, err := b.Imported(r)
-			if counts && !r.Erased && r.Custodian == b.Organisation() { // nothing is left of what was erased
+			counts, err := b.Ledger.InEffect(r)
+			if counts && !r.Erased && r.Custodian == b.Ledger.Organisation() { // nothing is left of what was erased
 				err = errors.Join(err, visit(r))
 			}
 			if err != nil {
@@ -279,7 +279,7 @@ func (b *Lists) eachOf(ctx context.Context, kind string, visit func(*domain.Reco
 // ImportDivisionList reads them.
 func (b *Lists) exportDivisions(out *Table) {
 	out.Header = sheet.DivisionHeader()
-	for _, o := range b.Policy.Load().ByCode {
+	for _, o := range b.Ledger.Policy.Load().ByCode {
 		if !slices.Contains([]string{domain.LevelCounty, domain.LevelTownship, domain.LevelVillage}, o.Level) {
 			continue
 		}
@@ -295,7 +295,7 @@ func (b *Lists) exportDivisions(out *Table) {
 			Aliases:  o.Aliases,
 		}
 		if o.Level == domain.LevelVillage && o.Closed { // A merged one hangs below its successor, which a list cannot say.
-			d.Parent = b.Policy.Load().TenantOf(o.Code)
+			d.Parent = b.Ledger.Policy.Load().TenantOf(o.Code)
 		}
 		if o.Level == domain.LevelCounty {
 			d.Parent = o.Code[:4] + "00" // GB/T 2260: the box keeps nothing above its county

@@ -28,7 +28,7 @@ func (b *Lists) forgetUploads(envelope.RecordID) error {
 	for _, l := range b.moving.all() {
 		all = append(all, l.job)
 	}
-	now, _ := b.Clock.Now()
+	now, _ := b.Ledger.Clock.Now()
 	for _, j := range all {
 		j.forgetQuotes(now - matter.ErasingWait.Milliseconds())
 	}

@@ -175,14 +175,14 @@ func (s standing) inputs(r *domain.Record) map[string]any {
 
 // draftGoingOn is the step that follows the one by which a matter was filed.
 func (b *Lists) draftGoingOn(filed *matter.Draft, s standing) *matter.Draft {
-	p := b.Policy.Load()
+	p := b.Ledger.Policy.Load()
 	r := &domain.Record{
 		Import:    records.Text(filed.Open[domain.InImport]),
 		Open:      filed.Values.Open,
 		Custodian: domain.CustodianOf(p, p.Creator(filed.Caller, filed.Step).Organisation),
 	}
 	return &matter.Draft{
-		Caller: b.BoxCallerFor(r.Custodian),
+		Caller: b.Ledger.SystemCaller(r.Custodian),
 		Def:    filed.Def,
 		Ref:    filed.Ref,
 		Step:   s.stage,
@@ -194,8 +194,8 @@ func (b *Lists) draftGoingOn(filed *matter.Draft, s standing) *matter.Draft {
 // rehearseGoingOn folds the step that takes a filed matter up.
 func (b *Lists) rehearseGoingOn(p *policy.Policy, r *domain.Record, s standing, now int64) (*domain.Record, envelope.Verdict) {
 	op := &envelope.Operation{
-		Origin:      b.ID.Origin(),
-		Incarnation: b.ID.Incarnation(),
+		Origin:      b.Ledger.ID.Origin(),
+		Incarnation: b.Ledger.ID.Incarnation(),
 		Record:      r.ID,
 		Class:       envelope.ClassA,
 		Step:        s.stage.ID,
@@ -255,6 +255,6 @@ func (l *List) stageOf(r *domain.Record) string {
 
 // lateOnArrival reports whether the time of a matter has run out when it comes in.
 func (b *Lists) lateOnArrival(p *policy.Policy, def *domain.Definition, r *domain.Record) bool {
-	deadlines, err := b.Deadlines(p, def, r)
+	deadlines, err := b.Ledger.Deadlines(p, def, r)
 	return err == nil && slices.ContainsFunc(deadlines, func(d policy.Deadline) bool { return d.IsRunning() && d.Due <= r.CreatedAt })
 }

@@ -33,7 +33,7 @@ func TestOpenMattersGoOn(t *testing.T) {
 		t.Errorf("%+v", n)
 	}
 	found := map[string]*domain.Record{}
-	rows, err := b.ImportRows(job.ID, func(*domain.Record) bool { return true })
+	rows, err := b.Lookup.ImportRows(job.ID, func(*domain.Record) bool { return true })
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -48,8 +48,8 @@ func TestOpenMattersGoOn(t *testing.T) {
 		}
 	}
 	// Five working days from Friday 27 February, not from today.
-	def, _ := b.Policy.Load().Definition(found["旧-2"].Definition)
-	deadlines, err := b.Deadlines(b.Policy.Load(), def, found["旧-2"])
+	def, _ := b.Ledger.Policy.Load().Definition(found["旧-2"].Definition)
+	deadlines, err := b.Ledger.Deadlines(b.Ledger.Policy.Load(), def, found["旧-2"])
 	if err != nil || len(deadlines) != 1 || lists.DateText(deadlines[0].Due-1) != "2026-03-06" {
 		t.Errorf("%+v %v", deadlines, err)
 	}
@@ -58,7 +58,7 @@ func TestOpenMattersGoOn(t *testing.T) {
 		t.Errorf("%+v %v", bench.Queues, err)
 	}
 
-	if row, err := b.Viewer(b.People["cadre"]).Rows(
+	if row, err := b.Views.For(b.People["cadre"]).Rows(
 		[]lookup.Found{{Record: found["旧-2"], Def: def, Sight: domain.SightTeam}}); err != nil ||
 		lists.DateText(row[0].CreatedAt) != "2026-02-26" {
 		t.Errorf("%+v %v", row, err)
@@ -66,7 +66,7 @@ func TestOpenMattersGoOn(t *testing.T) {
 
 	// What was late elsewhere is marked and rings for nobody; what runs out here does.
 	b.SuperviseAfter(time.Minute)
-	if r, err := b.Record(found["旧-3"].ID); err != nil || r.HighestCard() != records.Red || b.RaisedAlarms("red_card") != 0 {
+	if r, err := b.Ledger.Record(found["旧-3"].ID); err != nil || r.HighestCard() != records.Red || b.RaisedAlarms("red_card") != 0 {
 		t.Errorf("%+v %v, %d ring", r.Cards, err, b.RaisedAlarms("red_card"))
 	}
 	b.SuperviseAfter(14 * 24 * time.Hour)
@@ -94,7 +94,7 @@ func TestEveryStageIsReached(t *testing.T) {
 		records.KindMediation: "案件名称,纠纷类别,调解委员会\n界址,邻里," + fixture.Fengqiao + "-C01",
 	}
 	for kind, head := range heads {
-		l, err := b.System.Lists.ListOf(b.Policy.Load(), kind, nil)
+		l, err := b.System.Lists.ListOf(b.Ledger.Policy.Load(), kind, nil)
 		if err != nil || len(l.Stages) < 4 {
 			t.Fatalf("%s: %d stages, %v", kind, len(l.Stages), err)
 		}
@@ -116,7 +116,7 @@ func TestEveryStageIsReached(t *testing.T) {
 		if again.Totals.Open != job.Totals.Open || !bytes.Equal(b.ExportCSV(kind), first) {
 			t.Errorf("%s: %+v\n%s\n%s", kind, again.Totals, first, b.ExportCSV(kind))
 		}
-		rows, err := b.ImportRows(again.ID, func(r *domain.Record) bool { return r.Number == "" })
+		rows, err := b.Lookup.ImportRows(again.ID, func(r *domain.Record) bool { return r.Number == "" })
 		if err != nil || len(rows) > 1 { // a case that nobody has accepted yet has none
 			t.Errorf("%s: %d without a number, %v", kind, len(rows), err)
 		}
@@ -139,7 +139,7 @@ func TestNumbersGoOnBehindImported(t *testing.T) {
 	job := bring(b, b.People["duty"], records.KindEvent, "事件.csv", "编号,事件名称,事件大类,状态\n,没有编号,其他,办理中\n"+
 		"枫事〔2026〕00007号,路灯,其他,已办结\n枫事(2026)12号,护栏,其他,已办结\n枫事〔2025〕00099号,水管,其他,已办结\n"+
 		"枫事〔2026〕20260305001号,井盖,其他,已办结\n")
-	rows, err := b.ImportRows(job.ID, func(r *domain.Record) bool { return r.Number == "枫事〔2026〕00013号" })
+	rows, err := b.Lookup.ImportRows(job.ID, func(r *domain.Record) bool { return r.Number == "枫事〔2026〕00013号" })
 	if err != nil || len(rows) != 1 {
 		t.Errorf("the matter without a number: %+v %v", rows, err)
 	}

@@ -37,7 +37,7 @@ func TestLaterListDoesNotDoubleVillagesAddedByHand(t *testing.T) {
 		_, err := b.ImportDivisions(ctx, []lists.Division{{Code: fixture.Fengqiao + c.code, Name: c.name, Level: domain.LevelVillage,
 			Parent: fixture.Fengqiao}})
 		fixture.Must(t, err)
-		if _, added := b.Policy.Load().ByCode[fixture.Fengqiao+c.code]; added != c.added {
+		if _, added := b.Ledger.Policy.Load().ByCode[fixture.Fengqiao+c.code]; added != c.added {
 			t.Errorf("%s %s: added is %v", c.code, c.name, added)
 		}
 	}

@@ -17,7 +17,7 @@ func (b *Lists) Importer() app.Imports { return importer{b} }
 type importer struct{ box *Lists }
 
 func (i importer) Tenant(c policy.Caller, kind string) (string, error) {
-	p := i.box.Policy.Load()
+	p := i.box.Ledger.Policy.Load()
 	l, err := i.box.ListOf(p, kind, nil)
 	if err != nil {
 		return "", err
@@ -30,7 +30,7 @@ func (i importer) Tenant(c policy.Caller, kind string) (string, error) {
 }
 
 func (i importer) Begin(c policy.Caller, kind string) (app.Import, error) {
-	p := i.box.Policy.Load()
+	p := i.box.Ledger.Policy.Load()
 	l, err := i.box.ListOf(p, kind, nil)
 	if err != nil {
 		return nil, err
@@ -42,7 +42,7 @@ func (i importer) Begin(c policy.Caller, kind string) (app.Import, error) {
 func (i importer) NumberTaken(number string) bool { return i.box.numberTaken(number) }
 
 func (i importer) OpenArchive(body io.Reader) (io.Closer, *zip.Reader, error) {
-	if err := i.box.Storage.Space.Take(MaxBundle); err != nil {
+	if err := i.box.Ledger.Storage.Space.Take(MaxBundle); err != nil {
 		return nil, nil, err
 	}
 	return i.box.spoolArchive(body)

@@ -131,7 +131,7 @@ func TestHazardsAndEmergenciesAsOfficesKeepThem(t *testing.T) {
 func TestRostersAsOfficesKeepThem(t *testing.T) {
 	t.Parallel()
 	b := apptest.New(t)
-	name := b.StaffName(b.People["duty"].User)
+	name := b.Lookup.StaffName(b.People["duty"].User)
 	j, job := tried(b,
 		"duty",
 		lists.ListRosters,

@@ -58,7 +58,7 @@ func TestPicturesBecomeAttachments(t *testing.T) {
 	if job, err = b.CommitImport(context.Background(), duty, job.ID); err != nil || job.State != "done" {
 		t.Fatalf("%+v %v", job, err)
 	}
-	rows, err := b.ImportRows(job.ID, func(r *domain.Record) bool { return len(r.Files) > 0 })
+	rows, err := b.Lookup.ImportRows(job.ID, func(r *domain.Record) bool { return len(r.Files) > 0 })
 	if err != nil || len(rows) != 1 || rows[0].Record.Number != "旧2" || len(rows[0].Record.Files) != 1 {
 		t.Errorf("%+v %v", rows, err)
 	}

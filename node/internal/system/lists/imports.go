@@ -215,7 +215,7 @@ func (b *Lists) rehearse(in *intake, c policy.Caller, l *List, row *importRow) (
 	p := in.p
 	d := &matter.Draft{Caller: c, Def: l.Def, Step: l.step, Record: matter.NewRecordID()}
 	_, d.Ref, _ = p.Kind(l.Def.ID)
-	if err := b.Read(p, d, row.In); err != nil {
+	if err := b.Matters.ParseValues(p, d, row.In); err != nil {
 		return nil, err
 	}
 	var actor envelope.Actor
@@ -224,7 +224,7 @@ func (b *Lists) rehearse(in *intake, c policy.Caller, l *List, row *importRow) (
 			actor = envelope.Actor{User: c.User, Organisation: g.Organisation, Role: g.Role}
 		}
 	}
-	op := b.TrialOperation(p, d, actor)
+	op := b.Matters.TrialOperation(p, d, actor)
 	op.Open[domain.InImport] = leftOut // no job yet
 	if row.live.since > 0 {
 		op.Open[domain.InStart] = row.live.since
@@ -236,7 +236,7 @@ func (b *Lists) rehearse(in *intake, c policy.Caller, l *List, row *importRow) (
 	if in.register != nil {
 		return r, b.tryEntry(in, d, row)
 	}
-	if err := b.TryGuards(in.rules, d, nil); err != nil || row.live.stage == nil {
+	if err := b.Matters.Validate(in.rules, d, nil); err != nil || row.live.stage == nil {
 		return r, err
 	}
 	if r, v = b.rehearseGoingOn(p, r, row.live, op.At); v.Code != envelope.Applied {
@@ -286,7 +286,7 @@ func (b *Lists) start(c policy.Caller, j *ImportJob) error {
 	}
 	j.view.State, j.ended = "running", make(chan struct{})
 	c.Key = ""
-	b.Added.Jobs.Go("lists.import", func() {
+	b.Ledger.Added.Jobs.Go("lists.import", func() {
 		defer close(j.ended)
 		b.ImportJobs.Running.Lock()
 		defer b.ImportJobs.Running.Unlock()
@@ -303,14 +303,16 @@ func (b *Lists) start(c policy.Caller, j *ImportJob) error {
 				wrong.Sheet, wrong.Row = row.sheet, row.line
 			}
 			j.wrong(wrong)
-			b.Log.Error("import failed", "id", j.view.ID, "err", err)
+			b.Ledger.Log.Error("import failed", "id", j.view.ID, "err", err)
 		}
 	})
 	return nil
 }
 
 // guarded turns a panic in a part of an import into its error.
-func (b *Lists) guarded(part func() error) error { return b.Added.Jobs.Guard("lists.import", part) }
+func (b *Lists) guarded(part func() error) error {
+	return b.Ledger.Added.Jobs.Guard("lists.import", part)
+}
 
 // failedSentence says why a checked import ended without a row.
 func failedSentence(err error) domain.Text {
@@ -343,23 +345,23 @@ func (b *Lists) runImport(ctx context.Context, c policy.Caller, j *ImportJob) er
 	if j.Bundle != nil {
 		fields["bundle"], fields["files"] = j.Bundle.hash, int64(j.view.Files.Used)
 	}
-	if _, err := b.CreateWith(ctx, b.jobAuthor(c), j.Record, records.KindImport, "", matter.Input{Fields: fields}, nil); err != nil {
+	if _, err := b.Matters.CreateWith(ctx, b.jobAuthor(c), j.Record, records.KindImport, "", matter.Input{Fields: fields}, nil); err != nil {
 		return err
 	}
 	if err := b.guarded(func() error { return b.WriteRows(ctx, c, j) }); err != nil {
-		if _, undo := b.Step(ctx, b.BoxCaller(), j.Record, "undo", "", matter.Input{}); undo != nil {
+		if _, undo := b.Matters.Step(ctx, b.Ledger.OwnCaller(), j.Record, "undo", "", matter.Input{}); undo != nil {
 			return errors.Join(err, undo)
 		}
 		return errors.Join(err, b.settleImport(ctx, j.Record))
 	}
-	b.Flow.Deriving.Lock()
-	defer b.Flow.Deriving.Unlock()
-	if _, err := b.Step(ctx, b.BoxCaller(), j.Record, "finish", "", matter.Input{}); err != nil {
+	b.Ledger.Flow.Deriving.Lock()
+	defer b.Ledger.Flow.Deriving.Unlock()
+	if _, err := b.Matters.Step(ctx, b.Ledger.OwnCaller(), j.Record, "finish", "", matter.Input{}); err != nil {
 		return err
 	}
 	return errors.Join(
 		b.settleImport(ctx, j.Record),
-		b.NoteFor(c.User, audit.Entry{Action: "import", ObjectKind: j.view.Kind, Object: j.view.ID, Result: "ok",
+		b.Ledger.AuditUser(c.User, audit.Entry{Action: "import", ObjectKind: j.view.Kind, Object: j.view.ID, Result: "ok",
 			Details: map[string]string{"rows": fmt.Sprint(len(j.Rows)), "sha256": j.hash}}),
 	)
 }
@@ -367,11 +369,11 @@ func (b *Lists) runImport(ctx context.Context, c policy.Caller, j *ImportJob) er
 // jobAuthor returns who writes the record of an import. Its kind names no county officer, so the box writes theirs.
 // The rows and the audit entry have the person all the same.
 func (b *Lists) jobAuthor(c policy.Caller) policy.Caller {
-	p := b.Policy.Load()
+	p := b.Ledger.Policy.Load()
 	if def, _, known := p.Kind(records.KindImport); known && !slices.ContainsFunc(c.Grants, func(g domain.Grant) bool {
 		return domain.MayCreate(def, g)
 	}) {
-		return b.BoxCaller()
+		return b.Ledger.OwnCaller()
 	}
 	return c
 }
@@ -417,7 +419,7 @@ func (b *Lists) submitRows(ctx context.Context, c policy.Caller, j *ImportJob, r
 	if len(all) == 0 {
 		return nil
 	}
-	made, err := b.SubmitAll(ctx, all)
+	made, err := b.Matters.Submit(ctx, all...)
 	if err != nil {
 		for i, at := range slices.Backward(heads) {
 			if all[at].WasReached() {
@@ -473,11 +475,11 @@ func (b *Lists) draftRow(c policy.Caller, j *ImportJob, row importRow) (*matter.
 	id := matter.NewRecordID()
 	if j.list.Def.ID == records.KindOrganisation {
 		var err error
-		if id, err = b.OrganisationID(records.Text(row.In.Fields["code"])); err != nil {
+		if id, err = b.Matters.OrganisationID(records.Text(row.In.Fields["code"])); err != nil {
 			return nil, err
 		}
 	}
-	d, err := b.DraftCreate(c, id, j.list.Def.ID, j.list.step.ID, row.In)
+	d, err := b.Matters.DraftCreate(c, id, j.list.Def.ID, j.list.step.ID, row.In)
 	if err != nil {
 		return nil, err
 	}
@@ -518,7 +520,7 @@ func (b *Lists) recordedJob(c policy.Caller, id string) (api.Import, error) {
 	if err != nil {
 		return api.Import{}, errs.ErrNotFound
 	}
-	r, err := b.Record(rid)
+	r, err := b.Ledger.Record(rid)
 	if err != nil || r.Definition.ID != records.KindImport {
 		return api.Import{}, errs.ErrNotFound
 	}
@@ -535,18 +537,18 @@ func tenantsOf(p *policy.Policy, c policy.Caller) (tenants []string) {
 
 // recentImports returns the newest imports of the caller's tenants and of this box, the newest first.
 func (b *Lists) recentImports(c policy.Caller) (recent []*domain.Record, err error) {
-	if err := b.Listed(); err != nil {
+	if err := b.Ledger.Refresh(); err != nil {
 		return nil, err
 	}
-	tenants := append(tenantsOf(b.Policy.Load(), c), b.Organisation())
+	tenants := append(tenantsOf(b.Ledger.Policy.Load(), c), b.Ledger.Organisation())
 	slices.Sort(tenants)
 	for _, tenant := range slices.Compact(tenants) {
-		hits, err := b.Store.Scan(records.KeyOf("c", tenant, records.KindImport), nil, false, 100)
+		hits, err := b.Ledger.Store.Scan(records.KeyOf("c", tenant, records.KindImport), nil, false, 100)
 		if err != nil {
 			return nil, err
 		}
 		for _, h := range hits {
-			r, err := b.Record(h.ID)
+			r, err := b.Ledger.Record(h.ID)
 			if err != nil {
 				return nil, err
 			}
@@ -561,7 +563,7 @@ func (b *Lists) recentImports(c policy.Caller) (recent []*domain.Record, err err
 
 // pastImport describes a job from its record.
 func (b *Lists) pastImport(c policy.Caller, r *domain.Record) (api.Import, error) {
-	p := b.Policy.Load()
+	p := b.Ledger.Policy.Load()
 	l, err := b.ListOf(p, r.Text("kind"), nil)
 	own := !c.User.IsZero() && r.CreatedBy == c.User // At a box that stands in, an import belongs to that box's tenant.
 	if err != nil || !l.may(c) || !own && !slices.Contains(tenantsOf(p, c), r.Custodian) {
@@ -575,12 +577,12 @@ func (b *Lists) pastImport(c policy.Caller, r *domain.Record) (api.Import, error
 		Rows:      int(r.Int("rows")),
 		Done:      int(r.Int("rows")),
 		CreatedAt: r.CreatedAt,
-		By:        b.StaffName(r.CreatedBy),
+		By:        b.Lookup.StaffName(r.CreatedBy),
 		Columns:   []api.ImportColumn{},
 		Fields:    []api.ImportField{},
 		Errors:    []api.ImportError{},
 	}
-	v, err := b.PlainValues(r, "file")
+	v, err := b.Lookup.PlainValues(r, "file")
 	out.File = records.Text(v["file"])
 	return out, err
 }
@@ -597,8 +599,8 @@ func (b *Lists) UndoImport(ctx context.Context, c policy.Caller, id string) (api
 	}
 	b.ImportJobs.Running.Lock()
 	defer b.ImportJobs.Running.Unlock()
-	b.Flow.Deriving.Lock()
-	defer b.Flow.Deriving.Unlock()
+	b.Ledger.Flow.Deriving.Lock()
+	defer b.Ledger.Flow.Deriving.Unlock()
 	rid, err := envelope.ParseRecordID(id)
 	if err != nil {
 		return out, err
@@ -607,7 +609,7 @@ func (b *Lists) UndoImport(ctx context.Context, c policy.Caller, id string) (api
 	if !c.User.IsZero() {
 		in.Inputs = map[string]any{"by": c.User.String()}
 	}
-	job, err := b.Step(ctx, b.BoxCaller(), rid, "undo", "", in)
+	job, err := b.Matters.Step(ctx, b.Ledger.OwnCaller(), rid, "undo", "", in)
 	if err != nil {
 		return out, err
 	}
@@ -624,7 +626,7 @@ func (b *Lists) UndoImport(ctx context.Context, c policy.Caller, id string) (api
 		j.view.State, j.view.FirstPasswords = records.ImportUndone, nil
 		j.mu.Unlock()
 	}
-	touched, err := b.ImportRows(id, records.Touched)
+	touched, err := b.Lookup.ImportRows(id, records.Touched)
 	if err != nil {
 		return out, err
 	}
@@ -638,7 +640,7 @@ func (b *Lists) UndoImport(ctx context.Context, c policy.Caller, id string) (api
 	if out.Touched, err = v.Rows(touched); err != nil {
 		return out, err
 	}
-	return out, b.NoteFor(
+	return out, b.Ledger.AuditUser(
 		c.User,
 		audit.Entry{
 			Action:     "import_undo",
@@ -653,17 +655,17 @@ func (b *Lists) UndoImport(ctx context.Context, c policy.Caller, id string) (api
 // settleImport derives the rows of a job again, now that they count or no
 // longer do, takes back the updates of an undone one, and says so in the job.
 func (b *Lists) settleImport(ctx context.Context, id envelope.RecordID) error {
-	if err := b.RefreshRows(id); err != nil {
+	if err := b.Lookup.RefreshRows(id); err != nil {
 		return err
 	}
-	job, err := b.Record(id)
+	job, err := b.Ledger.Record(id)
 	if err != nil {
 		return err
 	}
 	if _, err := b.revertUpdates(ctx, job); err != nil {
 		return err
 	}
-	_, err = b.Step(ctx, b.BoxCaller(), id, "settle", "", matter.Input{Fields: map[string]any{"settled": true}})
+	_, err = b.Matters.Step(ctx, b.Ledger.OwnCaller(), id, "settle", "", matter.Input{Fields: map[string]any{"settled": true}})
 	return err
 }
 
@@ -671,7 +673,7 @@ func (b *Lists) settleImport(ctx context.Context, id envelope.RecordID) error {
 // undone, and rows whose figures do not follow yet are derived again.
 func (b *Lists) SettleImports(ctx context.Context) error {
 	jobs := b.ImportJobs.replayed
-	hits, err := b.Store.Scan(records.KeyOf("w", records.KindImport), nil, false, 1000)
+	hits, err := b.Ledger.Store.Scan(records.KeyOf("w", records.KindImport), nil, false, 1000)
 	if err != nil {
 		return err
 	}
@@ -679,18 +681,18 @@ func (b *Lists) SettleImports(ctx context.Context) error {
 		jobs[h.ID] = true
 	}
 	for id := range jobs {
-		job, err := b.Record(id)
+		job, err := b.Ledger.Record(id)
 		if err != nil {
 			return err
 		}
-		own := b.Sits(job.Custodian)
+		own := b.Ledger.HoldsSeat(job.Custodian)
 		if own && job.State == "running" {
-			if _, err := b.Step(ctx, b.BoxCaller(), id, "undo", "", matter.Input{}); err != nil {
+			if _, err := b.Matters.Step(ctx, b.Ledger.OwnCaller(), id, "undo", "", matter.Input{}); err != nil {
 				return err
 			}
 		}
 		if records.Settled(job) || !own {
-			err = b.RefreshRows(id)
+			err = b.Lookup.RefreshRows(id)
 		} else {
 			err = b.settleImport(ctx, id)
 		}

@@ -36,12 +36,12 @@ func TestImportAndUndo(t *testing.T) {
 	if n := listed(b); n != 2 {
 		t.Fatalf("%d records after the import", n)
 	}
-	archived, err := b.Count("s", fixture.Fengqiao, "event", "archived")
+	archived, err := b.Lookup.Count("s", fixture.Fengqiao, "event", "archived")
 	if err != nil || archived != 2 {
 		t.Fatalf("counted %d (%v)", archived, err)
 	}
 	b.Verify()
-	rows, err := b.ImportRows(id, func(r *domain.Record) bool { return r.Number == "枫旧〔2019〕001号" })
+	rows, err := b.Lookup.ImportRows(id, func(r *domain.Record) bool { return r.Number == "枫旧〔2019〕001号" })
 	if err != nil || len(rows) != 1 || len(rows[0].Record.Clocks) > 0 {
 		t.Fatalf("%v %v", rows, err)
 	}
@@ -81,13 +81,13 @@ func TestImportWithAWrongRowWritesNothing(t *testing.T) {
 func TestRunningImportIsNotUndone(t *testing.T) {
 	t.Parallel()
 	b := apptest.New(t)
-	b.Lifecycle.Unsettled.Store(true)
+	b.Ledger.Lifecycle.Unsettled.Store(true)
 	b.System.Lists.ImportJobs.Running.Lock()
-	if err := b.Added.Jobs.RunNow(t.Context(), "disk.reserve"); err != nil || !b.Lifecycle.Unsettled.Load() {
+	if err := b.Ledger.Added.Jobs.RunNow(t.Context(), "disk.reserve"); err != nil || !b.Ledger.Lifecycle.Unsettled.Load() {
 		t.Errorf("settled under a running import, %v", err)
 	}
 	b.System.Lists.ImportJobs.Running.Unlock()
-	if err := b.Added.Jobs.RunNow(t.Context(), "disk.reserve"); err != nil || b.Lifecycle.Unsettled.Load() {
+	if err := b.Ledger.Added.Jobs.RunNow(t.Context(), "disk.reserve"); err != nil || b.Ledger.Lifecycle.Unsettled.Load() {
 		t.Errorf("not settled after it, %v", err)
 	}
 }
@@ -108,7 +108,7 @@ func TestImportCutByACrash(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	_, err = b.CreateWith(
+	_, err = b.Matters.CreateWith(
 		context.Background(),
 		duty,
 		j.Record,
@@ -131,7 +131,7 @@ func TestImportCutByACrash(t *testing.T) {
 	if n := listed(b); n != 0 {
 		t.Fatalf("%d records after the crash", n)
 	}
-	if r, err := b.Record(j.Record); err != nil || r.State != records.ImportUndone {
+	if r, err := b.Ledger.Record(j.Record); err != nil || r.State != records.ImportUndone {
 		t.Fatalf("job is %s (%v)", r.State, err)
 	}
 	b.ImportTwoRows("event", fixture.OldEvents)

@@ -120,29 +120,29 @@ func (b *Lists) readLaw(c policy.Caller, j *ImportJob) error {
 
 // libraryTexts returns the compact texts, by title, of the entries in use that the caller reads and whose title begins with a name.
 func (b *Lists) libraryTexts(c policy.Caller, name string) (map[string]string, error) {
-	if err := b.Listed(); err != nil {
+	if err := b.Ledger.Refresh(); err != nil {
 		return nil, err
 	}
-	p, texts := b.Policy.Load(), map[string]string{}
+	p, texts := b.Ledger.Policy.Load(), map[string]string{}
 	var lists [][]byte
 	tenants := slices.Concat(tenantsOf(p, c), p.MemberTenants())
 	slices.Sort(tenants)
 	for _, tenant := range slices.Compact(tenants) {
 		lists = append(lists, records.KeyOf("c", tenant, kindLibrary))
 	}
-	for entries := app.New(b.Views).Records.Merge(false, lists...); ; {
+	for entries := app.New(b.Views).Records.MergeIndexes(false, lists...); ; {
 		hit, more, err := entries.Next()
 		if err != nil || !more {
 			return texts, err
 		}
-		r, def, err := b.Visible(p, c.Subject, hit.ID)
+		r, def, err := b.Lookup.Visible(p, c.Subject, hit.ID)
 		if errors.Is(err, errs.ErrNotFound) || err == nil && !domain.IsShared(def, r) {
 			continue
 		}
 		if err != nil {
 			return nil, err
 		}
-		v, err := b.PlainValues(r, domain.FieldTitle, "content")
+		v, err := b.Lookup.PlainValues(r, domain.FieldTitle, "content")
 		if err != nil && !ledger.Unreadable(err) {
 			return nil, err
 		}

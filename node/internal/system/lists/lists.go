@@ -3,13 +3,23 @@ package lists
 
 import (
 	"github.com/fengqiao/fengqiao/cluster/envelope"
+	"github.com/fengqiao/fengqiao/node/internal/core/custody"
 	"github.com/fengqiao/fengqiao/node/internal/core/facts"
+	"github.com/fengqiao/fengqiao/node/internal/core/files"
+	"github.com/fengqiao/fengqiao/node/internal/core/ledger"
+	"github.com/fengqiao/fengqiao/node/internal/core/lookup"
+	"github.com/fengqiao/fengqiao/node/internal/core/matter"
 	"github.com/fengqiao/fengqiao/node/internal/core/view"
 )
 
 // Lists are the tables that the box takes and gives.
 type Lists struct {
-	*view.Views
+	Ledger  *ledger.Ledger
+	Lookup  *lookup.Lookup
+	Custody *custody.Custody
+	Files   *files.Files
+	Matters *matter.Matters
+	Views   *view.Views
 
 	ImportJobs ImportJobs
 
@@ -18,16 +28,16 @@ type Lists struct {
 }
 
 // New stands on the layer below, and adds its work there.
-func New(below *view.Views) *Lists {
-	b := &Lists{Views: below}
+func New(core *view.Views) *Lists {
+	b := &Lists{Ledger: core.Ledger, Lookup: core.Lookup, Custody: core.Custody, Files: core.Files, Matters: core.Matters, Views: core}
 	b.prepare()
 	return b
 }
 
 func (b *Lists) prepare() {
 	b.ImportJobs.replayed = map[envelope.RecordID]bool{}
-	b.Added.Replayed = append(b.Added.Replayed, b.ImportJobs.noteReplayed)
-	b.Added.Erasing = append(b.Added.Erasing, b.forgetUploads)
-	b.Routes = append(b.Routes, b.routes()...)
+	b.Ledger.Added.Replayed = append(b.Ledger.Added.Replayed, b.ImportJobs.noteReplayed)
+	b.Ledger.Added.Erasing = append(b.Ledger.Added.Erasing, b.forgetUploads)
+	b.Views.Routes = append(b.Views.Routes, b.routes()...)
 	b.followCounty()
 }

@@ -106,7 +106,7 @@ func TestListsOfMasterData(t *testing.T) {
 	if err != nil || len(roster.Items) != 2 || roster.Items[0].Leader.Name != "测试leader" || len(roster.Items[1].Staff) != 2 {
 		t.Fatalf("%+v %v", roster.Items, err)
 	}
-	if o := b.Policy.Load().ByCode[fixture.Fengqiao+"-C11"]; o == nil || o.Abbr != "杨" || o.Parent != fixture.Fengqiao {
+	if o := b.Ledger.Policy.Load().ByCode[fixture.Fengqiao+"-C11"]; o == nil || o.Abbr != "杨" || o.Parent != fixture.Fengqiao {
 		t.Fatalf("%+v", o)
 	}
 	b.Verify()
@@ -271,7 +271,7 @@ func TestImportedUnitsNeedNoCode(t *testing.T) {
 		t.Fatal(err)
 	}
 	bring(b, admin, lists.ListStations, "s.csv", units)
-	p := b.Policy.Load()
+	p := b.Ledger.Policy.Load()
 	var parents []string
 	for code, unit := range p.ByCode {
 		if unit.Name == "一组" && strings.HasPrefix(code, fixture.Fengqiao+"-") {
@@ -306,18 +306,18 @@ func TestOldMattersKeepTheirDay(t *testing.T) {
 	b := apptest.New(t)
 	bring(b, b.People["duty"], "event", "old.csv", "编号,事件名称,事件大类,发生村（社区）,发生时间\n旧1,老井塌陷,民生服务,枫源村,2026-02-20 10:00\n旧2,年久失修,民生服务,枫源村,\n")
 	for day, want := range map[string]int64{"20260220": 1, "20260302": 0} {
-		if n, err := b.Count("d", fixture.Fengqiao, "event", day); err != nil || n != want {
+		if n, err := b.Lookup.Count("d", fixture.Fengqiao, "event", day); err != nil || n != want {
 			t.Errorf("%s: %d reported, want %d (%v)", day, n, want, err)
 		}
-		if n, err := b.Count("x", fixture.Fengqiao, "event", day); err != nil || n != 0 {
+		if n, err := b.Lookup.Count("x", fixture.Fengqiao, "event", day); err != nil || n != 0 {
 			t.Errorf("%s: %d closed (%v)", day, n, err)
 		}
 	}
 	live := b.NewEvent("duty", "今天的事")
-	if err := b.Settled(context.Background()); err != nil {
+	if err := b.Ledger.Sync(context.Background()); err != nil {
 		t.Fatal(err)
 	}
-	hits, err := b.Store.Scan(records.KeyOf("k", "event"), nil, true, 1)
+	hits, err := b.Ledger.Store.Scan(records.KeyOf("k", "event"), nil, true, 1)
 	if err != nil || hits[0].ID != live.ID {
 		t.Fatalf("the newest is not today's (%v)", err)
 	}
@@ -337,17 +337,17 @@ func TestRegisterOfOldCases(t *testing.T) {
 	register := "案号,案件名称,纠纷类别,调解委员会,发生村（社区）,申请人,被申请人,申请人身份证号,调解员\n枫人调〔2019〕1号,相邻采光,0201,枫桥镇人民调解委员会,阮市镇,王小明,李四,11010519491231002X," +
 		"mediator01\n"
 	bring(b, b.People["leader"], "mediation", "reg.csv", register)
-	hits, err := b.Store.Scan(records.KeyOf("k", "mediation"), nil, true, 1)
+	hits, err := b.Ledger.Store.Scan(records.KeyOf("k", "mediation"), nil, true, 1)
 	if err != nil || len(hits) != 1 {
 		t.Fatal(hits, err)
 	}
-	r, err := b.Record(hits[0].ID)
+	r, err := b.Ledger.Record(hits[0].ID)
 	if err != nil || r.Text("village") != fixture.Diankou || r.Text("parties/0/role") != "applicant" ||
 		r.Text("parties/1/role") != "respondent" ||
 		len(r.List("assigned")) != 1 {
 		t.Fatalf("%+v %v", r, err)
 	}
-	v, err := b.PlainValues(r, "parties/0/idcard", "parties/1/name")
+	v, err := b.Lookup.PlainValues(r, "parties/0/idcard", "parties/1/name")
 	if err != nil || v["parties/0/idcard"] != "11010519491231002X" || v["parties/1/name"] != "李四" {
 		t.Fatalf("%v %v", v, err)
 	}
@@ -362,17 +362,17 @@ func TestOldPetitions(t *testing.T) {
 	const old = "编号,信访事项,信访目的,反映情况,信访人1姓名,信访人1身份证号,信访人2姓名,信访人3姓名,信访人4姓名,信访人5姓名,承办人,处理意见,答复日期,紧急程度\n" +
 		"枫信〔2018〕7号,土地征收补偿,申诉求决,补偿款未到位,王小明,11010519491231002X,甲某,乙某,丙某,丁某,station01,解释说明,2018-05-03,特急\n"
 	bring(b, b.People["petition"], "petition", "p.csv", old)
-	hits, err := b.Store.Scan(records.KeyOf("k", "petition"), nil, true, 1)
+	hits, err := b.Ledger.Store.Scan(records.KeyOf("k", "petition"), nil, true, 1)
 	if err != nil || len(hits) != 1 {
 		t.Fatal(hits, err)
 	}
-	r, err := b.Record(hits[0].ID)
+	r, err := b.Ledger.Record(hits[0].ID)
 	if err != nil || r.State != "archived" || r.Text("channel") != lists.CodeImported || r.Text("decision") != "explain" ||
 		len(r.List("assigned")) != 1 ||
 		len(r.Clocks) > 0 {
 		t.Fatalf("%+v %v", r, err)
 	}
-	v, err := b.PlainValues(r, "petitioners/0/idcard", "content")
+	v, err := b.Lookup.PlainValues(r, "petitioners/0/idcard", "content")
 	if err != nil || v["petitioners/0/idcard"] != "11010519491231002X" || v["content"] != "补偿款未到位" {
 		t.Fatalf("%v %v", v, err)
 	}
@@ -398,7 +398,7 @@ func TestImportTakesWhatItsStepNames(t *testing.T) {
 	if err != nil || !out.Adopted {
 		t.Fatalf("%+v %v", out, err)
 	}
-	l, err := b.System.Lists.ListOf(b.Policy.Load(), fixture.Fengqiao+"/bench", nil)
+	l, err := b.System.Lists.ListOf(b.Ledger.Policy.Load(), fixture.Fengqiao+"/bench", nil)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -473,7 +473,7 @@ func TestFormerNamesAreKept(t *testing.T) {
 		if _, err := b.ImportDivisions(context.Background(), []lists.Division{d}); err != nil {
 			t.Fatal(err)
 		}
-		return b.Policy.Load().ByCode[fixture.Village].Aliases
+		return b.Ledger.Policy.Load().ByCode[fixture.Village].Aliases
 	}
 	for _, c := range []struct {
 		d    lists.Division
@@ -491,7 +491,7 @@ func TestFormerNamesAreKept(t *testing.T) {
 	r := b.NewEvent("duty", "路灯")
 	marks := func() int {
 		t.Helper()
-		rows, err := b.Local.Scan("box", []byte(ledger.RenamePrefix), 10)
+		rows, err := b.Ledger.Local.Scan("box", []byte(ledger.RenamePrefix), 10)
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -500,16 +500,16 @@ func TestFormerNamesAreKept(t *testing.T) {
 	listed := func(after uint64) bool {
 		t.Helper()
 		b.RunUntilIdle()
-		changes, err := b.Store.Changes(after, 100)
+		changes, err := b.Ledger.Store.Changes(after, 100)
 		if err != nil {
 			t.Fatal(err)
 		}
 		return marks() == 0 && slices.ContainsFunc(changes, func(c store.Change) bool { return c.Record == r.ID })
 	}
-	if err := b.Settled(context.Background()); err != nil {
+	if err := b.Ledger.Sync(context.Background()); err != nil {
 		t.Fatal(err)
 	}
-	head, err := b.Store.Head()
+	head, err := b.Ledger.Store.Head()
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -517,11 +517,11 @@ func TestFormerNamesAreKept(t *testing.T) {
 	if !listed(head) {
 		t.Fatal("the matters of a renamed place are not listed")
 	}
-	if head, err = b.Store.Head(); err != nil {
+	if head, err = b.Ledger.Store.Head(); err != nil {
 		t.Fatal(err)
 	}
 	// as a crash leaves it
-	if err := b.Local.Put("box", []byte(ledger.RenamePrefix+fixture.Village), []byte{1}, time.Time{}); err != nil {
+	if err := b.Ledger.Local.Put("box", []byte(ledger.RenamePrefix+fixture.Village), []byte{1}, time.Time{}); err != nil {
 		t.Fatal(err)
 	}
 	b.Stop()

@@ -42,11 +42,11 @@ func (in *intake) hasAccount(name, phone string) bool {
 		if err != nil {
 			return false
 		}
-		r, err := in.box.Record(id)
+		r, err := in.box.Ledger.Record(id)
 		if err != nil {
 			return false // It comes with an earlier list of the same move.
 		}
-		v, err := in.box.PlainValues(r, "phone")
+		v, err := in.box.Lookup.PlainValues(r, "phone")
 		return err == nil && domain.NormalNumber(records.Text(v["phone"])) == domain.NormalNumber(phone)
 	})
 }

@@ -91,7 +91,7 @@ func (b *Lists) ledgerNotes(c policy.Caller, j *ImportJob) (notes []string, err 
 	if j.list.id != records.KindMediation {
 		return nil, nil
 	}
-	v := b.Views.Viewer(c)
+	v := b.Views.For(c)
 	if !slices.Contains(j.mapping, domain.FieldTitle) {
 		notes = append(notes, v.Say("表中没有案件名称，按当事人和纠纷类别起名", "The table has no titles. Cases are named by their parties and type."))
 	}

@@ -68,7 +68,7 @@ func (b *Lists) MoveIn(c policy.Caller) api.MoveIn {
 	}
 	lists := slices.Clone(m.lists)
 	m.mu.Unlock()
-	for _, l := range b.everyList(b.Policy.Load()) {
+	for _, l := range b.everyList(b.Ledger.Policy.Load()) {
 		out.Kinds = append(out.Kinds, api.ImportKind{ID: l.id, Title: l.title.In(c.Lang)})
 	}
 	for _, l := range lists {
@@ -111,7 +111,7 @@ func (l *moving) view(b *Lists, c policy.Caller) api.MoveInList {
 }
 
 func (b *Lists) roleName(role string) domain.Text {
-	if t, ok := b.Kinds.Embedded.Table("role"); ok {
+	if t, ok := b.Ledger.Kinds.Embedded.Table("role"); ok {
 		for _, r := range t.Rows() {
 			if r.Code.Code == role {
 				return domain.Text{ZH: r.ZH, EN: r.EN}
@@ -135,7 +135,7 @@ func (b *Lists) everyList(p *policy.Policy) []*List {
 // AddToMove takes a file into the move: a table, a workbook with several lists, or an
 // archive of such files. One of the same name replaces the earlier.
 func (b *Lists) AddToMove(c policy.Caller, name string, data []byte) (api.MoveIn, error) {
-	if b.SetupNeeded() {
+	if b.Ledger.SetupNeeded() {
 		return api.MoveIn{}, errs.ErrNotSetUp
 	}
 	files, err := unpack(files.CleanName(name), data)
@@ -268,7 +268,7 @@ var exportedName = regexp.MustCompile(`^\d\d-(.+)\.(csv|xlsx)$`)
 // recognise finds the lists that a file holds, one for each sheet that has another
 // header than those before.
 func (b *Lists) recognise(c policy.Caller, f moved) ([]*moving, error) {
-	p := b.Policy.Load()
+	p := b.Ledger.Policy.Load()
 	known := b.everyList(p)
 	if m := exportedName.FindStringSubmatch(f.name); m != nil && slices.Contains(b.Exports(), m[1]) &&
 		!slices.ContainsFunc(known, func(l *List) bool { return l.id == m[1] }) {
@@ -400,7 +400,7 @@ func (b *Lists) move(c policy.Caller, kind, part string, f moved) (*ImportJob, e
 	if err != nil || past == nil {
 		return j, errors.Join(
 			err,
-			b.NoteFor(
+			b.Ledger.AuditUser(
 				c.User,
 				audit.Entry{
 					Action:     "import_upload",
@@ -420,9 +420,9 @@ func (b *Lists) move(c policy.Caller, kind, part string, f moved) (*ImportJob, e
 
 // broughtBefore finds the import of the same content that stands.
 func (b *Lists) broughtBefore(kind, hash string) (*domain.Record, error) {
-	hits, err := b.Store.Scan(records.KeyOf("k", records.KindImport), nil, true, 500)
+	hits, err := b.Ledger.Store.Scan(records.KeyOf("k", records.KindImport), nil, true, 500)
 	for _, h := range hits {
-		r, err := b.Record(h.ID)
+		r, err := b.Ledger.Record(h.ID)
 		if err != nil {
 			return nil, err
 		}
@@ -436,7 +436,7 @@ func (b *Lists) broughtBefore(kind, hash string) (*domain.Record, error) {
 // orderMove puts the lists into the order in which they need one another.
 func (b *Lists) orderMove() {
 	place := map[string]int{}
-	for i, l := range b.everyList(b.Policy.Load()) {
+	for i, l := range b.everyList(b.Ledger.Policy.Load()) {
 		place[l.id] = i
 	}
 	m := &b.moving

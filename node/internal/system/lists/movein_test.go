@@ -148,7 +148,7 @@ func TestMoveIn(t *testing.T) {
 
 // written is how much the box has written.
 func written(b *apptest.Box) uint64 {
-	_, n := b.Said()
+	_, n := b.Ledger.LastWrite()
 	return n
 }
 
@@ -163,7 +163,7 @@ func TestExportsMoveIn(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		_, brings := b.System.Lists.ListOf(b.Policy.Load(), id, nil)
+		_, brings := b.System.Lists.ListOf(b.Ledger.Policy.Load(), id, nil)
 		at := slices.IndexFunc(m.Kinds, func(k api.ImportKind) bool { return k.ID == id })
 		if brings == nil && !slices.ContainsFunc(m.Lists, func(l api.MoveInList) bool { return l.Kind == id && l.Sure }) &&
 			!strings.HasPrefix(m.Strange[len(m.Strange)-1].Why, "“"+m.Kinds[at].Title+"”表中没有数据") {

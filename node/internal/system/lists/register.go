@@ -42,8 +42,8 @@ func (b *Lists) registerWords(def *domain.Definition, f *domain.Field) (out []sh
 	if f.Table != matter.TableDispute && f.Table != matter.TableMOJ {
 		return out
 	}
-	statistics, known := b.Kinds.Embedded.Table(matter.TableMOJ)
-	back, mapped := b.Kinds.Embedded.Mapping("moj_to_gbt")
+	statistics, known := b.Ledger.Kinds.Embedded.Table(matter.TableMOJ)
+	back, mapped := b.Ledger.Kinds.Embedded.Mapping("moj_to_gbt")
 	if !known || !mapped {
 		return out
 	}

@@ -17,15 +17,15 @@ import (
 // revertUpdates gives the entries that an undone import changed their former values. It returns those that keep the new
 // values because somebody has changed the same fields since. A second call writes nothing.
 func (b *Lists) revertUpdates(ctx context.Context, job *domain.Record) (kept []lookup.Found, err error) {
-	p, id := b.Policy.Load(), job.ID.String()
+	p, id := b.Ledger.Policy.Load(), job.ID.String()
 	if def, _, known := p.Kind(job.Text("kind")); job.State != records.ImportUndone || !known || def.Family != domain.FamilyRegister {
 		return nil, nil
 	}
-	if err := b.Listed(); err != nil {
+	if err := b.Ledger.Refresh(); err != nil {
 		return nil, err
 	}
 	var drafts []*matter.Draft
-	for _, tenant := range p.SeatsOf(b.ID.Origin(), b.Organisation()) {
+	for _, tenant := range p.SeatsOf(b.Ledger.ID.Origin(), b.Ledger.Organisation()) {
 		err := b.eachEntry(tenant, job.Text("kind"), func(r *domain.Record) error {
 			def, known := p.Definition(r.Definition)
 			switch change, overtaken := changeBy(r, id); {
@@ -42,7 +42,7 @@ func (b *Lists) revertUpdates(ctx context.Context, job *domain.Record) (kept []l
 		}
 	}
 	for part := range slices.Chunk(drafts, records.ImportGroup/2) {
-		if _, err := b.SubmitAll(ctx, part); err != nil {
+		if _, err := b.Matters.Submit(ctx, part...); err != nil {
 			return nil, err
 		}
 	}
@@ -72,7 +72,7 @@ func changeBy(r *domain.Record, job string) (change *domain.Entry, overtaken boo
 
 // draftRevert prepares the step that takes a change back. Sealed values go back as they were sealed.
 func (b *Lists) draftRevert(def *domain.Definition, r *domain.Record, change *domain.Entry) *matter.Draft {
-	d := &matter.Draft{Caller: b.BoxCallerFor(r.Custodian), Def: def, Ref: r.Definition, Record: r.ID,
+	d := &matter.Draft{Caller: b.Ledger.SystemCaller(r.Custodian), Def: def, Ref: r.Definition, Record: r.ID,
 		Fields: slices.Clone(change.WasSealed), Open: map[string]any{domain.InImport: records.ImportOf(change)}}
 	step, _ := records.StepOf(def, domain.Restate)
 	d.Step, _ = def.Step(step)

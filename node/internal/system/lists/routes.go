@@ -53,7 +53,7 @@ func (b *Lists) routes() []route.Route {
 		route.New(route.Route{Right: bringers, Method: route.Get, Path: "/imports/:id", ID: "getImport",
 			Summary: "One import; first passwords of people are given once"},
 			func(c *route.Call, _ route.None) (api.Import, error) { return b.ImportJob(c.Caller, c.Param("id")) }),
-		b.Audited("import_mistakes",
+		b.Views.Audited("import_mistakes",
 			route.New(route.Route{Right: bringers, Method: route.Get, Path: "/imports/:id/mistakes", ID: "getImportMistakes",
 				Answers: mediaExcel, Summary: "The table with its wrong cells marked, to be mended and brought again"},
 				b.mistakes)),

@@ -17,7 +17,7 @@ import (
 // TemplateName says which list a template is of: people fetch several.
 func (b *Lists) TemplateName(c policy.Caller, id string) string {
 	var title domain.Text
-	if l, err := b.ListOf(b.Policy.Load(), id, nil); err == nil {
+	if l, err := b.ListOf(b.Ledger.Policy.Load(), id, nil); err == nil {
 		title = l.title
 	}
 	return domain.Text{ZH: title.ZH + "导入模板.xlsx", EN: strings.TrimSpace(title.EN + " template.xlsx")}.In(c.Lang)
@@ -25,7 +25,7 @@ func (b *Lists) TemplateName(c policy.Caller, id string) string {
 
 // ImportTemplate writes an empty list with its headings.
 func (b *Lists) ImportTemplate(w io.Writer, c policy.Caller, id string) error {
-	l, err := b.ListOf(b.Policy.Load(), id, nil)
+	l, err := b.ListOf(b.Ledger.Policy.Load(), id, nil)
 	if err != nil {
 		return err
 	}

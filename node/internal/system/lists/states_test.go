@@ -10,7 +10,7 @@ import (
 
 // twoEvents is a ledger with an event of two days ago and one of last year. Its last column has the given heading and values.
 func (c clerk) twoEvents(dateHeading string, last [3]string) string {
-	now, _ := c.box.Clock.Now()
+	now, _ := c.box.Ledger.Clock.Now()
 	ago := func(days int) string { return time.UnixMilli(now).AddDate(0, 0, -days).Format(time.DateTime) }
 	return fmt.Sprintf("事件名称,事件类型,村社,%s,%s\n挡墙开裂,民生服务,枫源村,%s,%s\n路灯不亮,民生服务,枫源村,%s,%s\n",
 		dateHeading, last[0], ago(2), last[1], ago(400), last[2])

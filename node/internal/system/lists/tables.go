@@ -144,7 +144,7 @@ func (l *List) may(c policy.Caller) bool {
 
 // lists are those that a caller may bring.
 func (b *Lists) lists(c policy.Caller) []*List {
-	p := b.Policy.Load()
+	p := b.Ledger.Policy.Load()
 	var out []*List
 	for _, id := range append(p.TableKinds(), masterLists...) {
 		if l, err := b.ListOf(p, id, nil); err == nil && l.may(c) {
@@ -157,7 +157,7 @@ func (b *Lists) lists(c policy.Caller) []*List {
 // fieldOf describes a field of the list's kind as a column.
 func (b *Lists) fieldOf(def *domain.Definition, f *domain.Field, synonyms ...string) (sheet.Field, bool) {
 	var codes []domain.Code
-	if t, ok := b.Kinds.Embedded.TableOf(def, f.Table); ok {
+	if t, ok := b.Ledger.Kinds.Embedded.TableOf(def, f.Table); ok {
 		for _, r := range t.Rows() {
 			codes = append(codes, r.Code)
 		}
@@ -233,7 +233,7 @@ func (b *Lists) peopleList(l *List) {
 		Codes: []domain.Code{
 			{Code: domain.RoleLeader, ZH: "带班领导", EN: "Duty leader"},
 		}}
-	if t, ok := b.Kinds.Embedded.Table("role"); ok {
+	if t, ok := b.Ledger.Kinds.Embedded.Table("role"); ok {
 		for _, r := range t.Rows() {
 			if !r.Hidden && !domain.Excludes(r.Code.Code, domain.RoleLeader) {
 				role.Codes = append(role.Codes, r.Code)
@@ -302,7 +302,7 @@ func (b *Lists) personValues(r *domain.Record) (map[string]any, error) {
 	if !slices.ContainsFunc(orgs, func(o string) bool { return o != orgs[0] }) {
 		orgs = orgs[:min(len(orgs), 1)]
 	}
-	v, err := b.PlainValues(r, "username", "name", "phone", "post")
+	v, err := b.Lookup.PlainValues(r, "username", "name", "phone", "post")
 	v["role"], v["organisation"] = roles, orgs
 	return v, err
 }
@@ -350,7 +350,7 @@ func (b *Lists) organisationList(l *List) {
 		if r.State != "active" || !slices.Contains(levels, r.Text("level")) {
 			return nil, nil
 		}
-		v, err := b.PlainValues(r, keys...)
+		v, err := b.Lookup.PlainValues(r, keys...)
 		if r.Has("point/lng") {
 			v["point"] = sheet.Point{Lng: r.Int("point/lng"), Lat: r.Int("point/lat")}
 		}
@@ -402,7 +402,7 @@ func (b *Lists) rosterList(l *List) {
 		if r.State != "planned" {
 			return nil, nil
 		}
-		v, err := b.PlainValues(r, "date", "slot", "start", "end", "phone")
+		v, err := b.Lookup.PlainValues(r, "date", "slot", "start", "end", "phone")
 		v["leader"] = b.usernameOf(r.Text("leader"))
 		v["assigned"] = b.usernamesOf(r.List("assigned"))
 		return v, err
@@ -514,7 +514,7 @@ func (in *intake) called(name string) []string {
 		in.people = map[string][]string{}
 		for id, acc := range in.p.Accounts {
 			if acc.Active() {
-				full := in.box.StaffName(id)
+				full := in.box.Lookup.StaffName(id)
 				in.people[full] = append(in.people[full], id.String())
 			}
 		}
@@ -550,7 +550,7 @@ func (in *intake) account(wrong *errs.InputError, key, name string) string {
 
 func (b *Lists) usernameOf(id string) string {
 	rid, err := envelope.ParseRecordID(id)
-	if acc := b.Policy.Load().Accounts[rid]; err == nil && acc != nil {
+	if acc := b.Ledger.Policy.Load().Accounts[rid]; err == nil && acc != nil {
 		return acc.Username
 	}
 	return id
@@ -808,7 +808,7 @@ func fillRoles(v map[string]any) {
 }
 
 func (b *Lists) numberTaken(number string) bool {
-	hits, err := b.Store.Scan(records.KeyOf("n", records.FoldNumber(number)), nil, false, 1)
+	hits, err := b.Ledger.Store.Scan(records.KeyOf("n", records.FoldNumber(number)), nil, false, 1)
 	return err == nil && len(hits) > 0
 }
 
@@ -820,7 +820,7 @@ func (b *Lists) matterValues(l *List, r *domain.Record, people []string) (map[st
 			keys = append(keys, k)
 		}
 	}
-	v, err := b.PlainValues(r, keys...)
+	v, err := b.Lookup.PlainValues(r, keys...)
 	if err != nil {
 		return nil, err
 	}
@@ -851,7 +851,7 @@ func (b *Lists) matterValues(l *List, r *domain.Record, people []string) (map[st
 
 // exactPoint reads where a matter is; the open form is snapped to 100 m.
 func (b *Lists) exactPoint(r *domain.Record, key string, v map[string]any) error {
-	got, err := b.PlainValues(r, key+"/exact")
+	got, err := b.Lookup.PlainValues(r, key+"/exact")
 	var p sheet.Point
 	if n, _ := fmt.Sscanf(records.Text(got[key+"/exact"]), "%d,%d", &p.Lng, &p.Lat); n == 2 {
 		v[key] = p

@@ -16,9 +16,9 @@ const detailsKey = "details"
 
 // offerDetails publishes the details of the box's own township if the county lacks any of them.
 func (b *Lists) offerDetails(ctx context.Context) error {
-	own := b.Organisation()
-	details, err := b.DetailsBeforeJoining()
-	if err != nil || !b.Sits(own) {
+	own := b.Ledger.Organisation()
+	details, err := b.Ledger.DetailsBeforeJoining()
+	if err != nil || !b.Ledger.HoldsSeat(own) {
 		return err
 	}
 	if lacking, err := b.lackingDetails(own, details); err != nil || len(lacking) == 0 {
@@ -29,10 +29,10 @@ func (b *Lists) offerDetails(ctx context.Context) error {
 
 // takeDetails enters what the townships have published, if this box has the county's seat.
 func (b *Lists) takeDetails(ctx context.Context, county string) (failed error) {
-	if !b.Sits(county) {
+	if !b.Ledger.HoldsSeat(county) {
 		return nil
 	}
-	p := b.Policy.Load()
+	p := b.Ledger.Policy.Load()
 	for _, township := range p.UnitsAt(county, domain.LevelTownship) {
 		var details ledger.Details
 		var lacking map[string]any
@@ -41,7 +41,8 @@ func (b *Lists) takeDetails(ctx context.Context, county string) (failed error) {
 			lacking, err = b.lackingDetails(township, details)
 		}
 		if len(lacking) > 0 {
-			_, err = b.StepWith(ctx, b.BoxCallerFor(county), p.ByCode[township].Record, "amend", "", matter.Input{Fields: lacking}, nil)
+			_, err = b.Matters.StepWith(ctx, b.Ledger.SystemCaller(county), p.ByCode[township].Record, "amend", "", matter.Input{Fields: lacking},
+				nil)
 		}
 		failed = errors.Join(failed, err)
 	}
@@ -50,7 +51,7 @@ func (b *Lists) takeDetails(ctx context.Context, county string) (failed error) {
 
 // lackingDetails returns the fields that a township's record never had. One that the county has emptied stays empty.
 func (b *Lists) lackingDetails(township string, d ledger.Details) (map[string]any, error) {
-	o, fields := b.Policy.Load().ByCode[township], map[string]any{}
+	o, fields := b.Ledger.Policy.Load().ByCode[township], map[string]any{}
 	if o == nil || o.Closed {
 		return nil, nil
 	}
@@ -66,7 +67,7 @@ func (b *Lists) lackingDetails(township string, d ledger.Details) (map[string]an
 	if len(fields) == 0 {
 		return nil, nil
 	}
-	r, err := b.Record(o.Record)
+	r, err := b.Ledger.Record(o.Record)
 	if err != nil {
 		return nil, err
 	}

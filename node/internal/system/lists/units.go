@@ -35,12 +35,12 @@ func organisationRow(in *intake, v map[string]any, level string, wrong *errs.Inp
 func (in *intake) parentOfUnit(given, level string, wrong *errs.InputError) string {
 	known := in.places.Find(given)
 	switch {
-	case len(known) == 1 && !domain.Within(in.p, known[0], in.box.Organisation()):
+	case len(known) == 1 && !domain.Within(in.p, known[0], in.box.Ledger.Organisation()):
 		wrong.Add("parent", "foreign_org", "上级机构不在本机所属的范围内", "The parent does not belong to this box.")
 	case len(known) == 1:
 		return known[0]
 	case in.seen["code\x00"+given] != 0:
-		return policy.NewCode(in.p, in.box.Organisation(), level, given)
+		return policy.NewCode(in.p, in.box.Ledger.Organisation(), level, given)
 	case len(known) == 0 && len(in.units[given]) == 1:
 		return in.units[given][0]
 	default:
@@ -52,7 +52,7 @@ func (in *intake) parentOfUnit(given, level string, wrong *errs.InputError) stri
 
 // takeUnitCode checks the code that a row gives, and returns it as it is stored.
 func (in *intake) takeUnitCode(given, level string, wrong *errs.InputError) string {
-	stored := policy.NewCode(in.p, in.box.Organisation(), level, given)
+	stored := policy.NewCode(in.p, in.box.Ledger.Organisation(), level, given)
 	switch {
 	case in.p.CodeTaken(stored):
 		wrong.Add("code", "taken", "代码已经使用，请删去这一行或换一个代码", "The code is in use. Remove the row or choose another code.")
@@ -66,7 +66,7 @@ func (in *intake) takeUnitCode(given, level string, wrong *errs.InputError) stri
 
 // makeUnitCode derives a code from the parent and the name. Such a row is recognised by those two, so a repeated import doubles nothing.
 func (in *intake) makeUnitCode(parent, name string, wrong *errs.InputError) string {
-	code := policy.MakeCode(in.box.Organisation(), parent+"\x00"+name)
+	code := policy.MakeCode(in.box.Ledger.Organisation(), parent+"\x00"+name)
 	exists := in.p.CodeTaken(code)
 	for _, other := range in.places.Find(name) {
 		unit := in.p.ByCode[other]

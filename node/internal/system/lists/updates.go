@@ -48,7 +48,7 @@ func (b *Lists) readRegister(p *policy.Policy, c policy.Caller, l *List) (*regis
 	if l.Def.Family != domain.FamilyRegister || len(l.Def.Unique) == 0 {
 		return nil, nil
 	}
-	if err := b.Listed(); err != nil {
+	if err := b.Ledger.Refresh(); err != nil {
 		return nil, err
 	}
 	reg := &register{def: l.Def, open: map[string]*domain.Record{}, alike: map[string]string{}, closed: map[string]bool{},
@@ -58,7 +58,7 @@ func (b *Lists) readRegister(p *policy.Policy, c policy.Caller, l *List) (*regis
 		if !known || r.Merged() {
 			return nil
 		}
-		values, err := b.PlainValues(r, append([]string{domain.FieldTitle}, l.Def.Unique...)...)
+		values, err := b.Lookup.PlainValues(r, append([]string{domain.FieldTitle}, l.Def.Unique...)...)
 		switch key := records.UniqueKey(l.Def, values); {
 		case err != nil || key == "":
 		case !records.IsOpen(def, r):
@@ -74,13 +74,13 @@ func (b *Lists) readRegister(p *policy.Policy, c policy.Caller, l *List) (*regis
 // eachEntry visits a tenant's records of a kind that count.
 func (b *Lists) eachEntry(tenant, kind string, visit func(*domain.Record) error) error {
 	for after := []byte(nil); ; {
-		hits, err := b.Store.Scan(records.KeyOf("c", tenant, kind), after, false, 500)
+		hits, err := b.Ledger.Store.Scan(records.KeyOf("c", tenant, kind), after, false, 500)
 		if err != nil || len(hits) == 0 {
 			return err
 		}
 		for _, h := range hits {
 			after = h.Key
-			r, err := b.Record(h.ID)
+			r, err := b.Ledger.Record(h.ID)
 			if err == nil && !r.Erased {
 				err = visit(r)
 			}
@@ -117,7 +117,7 @@ func (b *Lists) tryEntry(in *intake, d *matter.Draft, row *importRow) error {
 	}
 	old := reg.find(key)
 	if old == nil {
-		if err := b.TryGuards(in.rules, d, nil); err != nil {
+		if err := b.Matters.Validate(in.rules, d, nil); err != nil {
 			return err
 		}
 		switch reg.added++; {
@@ -151,7 +151,7 @@ func (b *Lists) tryEntry(in *intake, d *matter.Draft, row *importRow) error {
 
 // changesOf returns those fields of a row whose values, as they were read, differ from an entry's.
 func (b *Lists) changesOf(old *domain.Record, fields, read map[string]any) (map[string]any, error) {
-	stored, err := b.PlainValues(old, slices.Collect(maps.Keys(read))...)
+	stored, err := b.Lookup.PlainValues(old, slices.Collect(maps.Keys(read))...)
 	changes := map[string]any{}
 	for field, given := range fields {
 		for _, path := range []string{field, field + "/exact"} {
@@ -168,12 +168,12 @@ func (b *Lists) tryChange(in *intake, d *matter.Draft, old *domain.Record, chang
 		return err
 	}
 	step, _ := records.StepOf(d.Def, domain.Amend)
-	_, _, err := b.Workable(in.p, d.Caller.Subject, old.ID)
+	_, _, err := b.Lookup.Workable(in.p, d.Caller.Subject, old.ID)
 	if _, undoable := records.StepOf(d.Def, domain.Restate); err == nil && !undoable {
 		err = errs.ErrState
 	}
 	if err == nil {
-		err = b.TryAmend(in.p, d.Caller, old, step, matter.Input{Fields: changes, Note: updateNote})
+		err = b.Matters.TryAmend(in.p, d.Caller, old, step, matter.Input{Fields: changes, Note: updateNote})
 	}
 	switch first := d.Def.Unique[0]; {
 	case errors.Is(err, errs.ErrState):
@@ -191,7 +191,7 @@ const updateNote = "按导入的表格更新"
 // draftUpdate prepares the change of an entry. It is refused if somebody has changed the entry since the trial.
 func (b *Lists) draftUpdate(c policy.Caller, j *ImportJob, row importRow) (*matter.Draft, error) {
 	step, _ := records.StepOf(j.list.Def, domain.Amend)
-	d, err := b.DraftStep(c, row.update.entry, step, "", matter.Input{Fields: row.In.Fields, Note: updateNote})
+	d, err := b.Matters.DraftStep(c, row.update.entry, step, "", matter.Input{Fields: row.In.Fields, Note: updateNote})
 	if err != nil {
 		return nil, err
 	}
@@ -252,7 +252,7 @@ func (b *Lists) storedUnit(reg *register) func(map[string]any, string) string {
 		if old == nil {
 			return ""
 		}
-		stored, _ := b.PlainValues(old, key) // The row meets the same error when it is compared with the entry.
+		stored, _ := b.Lookup.PlainValues(old, key) // The row meets the same error when it is compared with the entry.
 		return records.Text(stored[key])
 	}
 }
@@ -270,7 +270,7 @@ func isMeasured(def *domain.Definition, path string) bool {
 
 // keepsItsUnit refuses a new unit for an entry whose stored numbers the row does not all replace.
 func (b *Lists) keepsItsUnit(def *domain.Definition, old *domain.Record, given, changes map[string]any) error {
-	stored, err := b.PlainValues(old, fieldUnit)
+	stored, err := b.Lookup.PlainValues(old, fieldUnit)
 	if err != nil || stored[fieldUnit] == nil || changes[fieldUnit] == nil ||
 		sheet.SameUnit(records.Text(stored[fieldUnit]), records.Text(changes[fieldUnit])) {
 		return err

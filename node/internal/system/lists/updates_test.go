@@ -174,7 +174,7 @@ func TestUpdatesOfAnUnfinishedImportAreTakenBack(t *testing.T) {
 		t.Fatal(err)
 	}
 	begun := matter.Input{Fields: map[string]any{"kind": "shelter", "hash": "x", "mapping": []string{"title"}, "rows": int64(3)}}
-	if _, err = c.box.CreateWith(t.Context(), c.who, j.Record, records.KindImport, "", begun, nil); err == nil {
+	if _, err = c.box.Matters.CreateWith(t.Context(), c.who, j.Record, records.KindImport, "", begun, nil); err == nil {
 		err = c.box.System.Lists.WriteRows(t.Context(), c.who, j)
 	}
 	if err != nil {
@@ -238,7 +238,7 @@ func TestASensorFromEarlierRulesTakesTheNewColumns(t *testing.T) {
 	c := clerk{t, b, b.People["duty"]}
 	const head = "名称,设备编号,类别,所在村（社区）,计量单位,黄色预警值,红色预警值"
 	c.bring("sensor", head+"\n水塔,ST-1,水位,枫源村,米,3,4\n")
-	if err := b.RaiseLevel(t.Context(), 3); err != nil {
+	if err := b.Matters.RaiseLevel(t.Context(), 3); err != nil {
 		t.Fatal(err)
 	}
 	c.bring("sensor", head+",读数降到预警值时预警,合理读数上限\n水塔,ST-1,水位,枫源村,米,1,0.5,是,6\n")

@@ -11,4 +11,4 @@ type viewer struct {
 	Box *Lists
 }
 
-func (b *Lists) viewer(c policy.Caller) *viewer { return &viewer{b.Views.Viewer(c), b} }
+func (b *Lists) viewer(c policy.Caller) *viewer { return &viewer{b.Views.For(c), b} }

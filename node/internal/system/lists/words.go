@@ -113,14 +113,14 @@ func (b *Lists) choices(c policy.Caller, p *policy.Policy, l *List, q strangeWor
 		}
 	case f.Type == sheet.TypeOrg || f.Type == sheet.TypeOrgs:
 		for code, o := range p.ByCode {
-			if domain.Within(p, code, b.Organisation()) {
+			if domain.Within(p, code, b.Ledger.Organisation()) {
 				out = append(out, api.ImportChoice{Value: code, Title: o.Name})
 			}
 		}
 	default:
 		for _, acc := range p.Accounts {
 			if acc.Active() && acc.Username != records.BreakGlassUser {
-				out = append(out, api.ImportChoice{Value: acc.Username, Title: b.StaffName(acc.ID)})
+				out = append(out, api.ImportChoice{Value: acc.Username, Title: b.Lookup.StaffName(acc.ID)})
 			}
 		}
 	}
@@ -166,11 +166,11 @@ const (
 // recallWords gives what was said of the words of a list before.
 func (b *Lists) recallWords(list string) (map[string]map[string]string, error) {
 	words := map[string]map[string]string{}
-	sealed, found, err := b.KV.Get(bucketWords, []byte(list))
+	sealed, found, err := b.Ledger.KV.Get(bucketWords, []byte(list))
 	if err != nil || !found {
 		return words, err
 	}
-	body, err := seal.Open(seal.Derive(b.ID.BoxKey(), bucketWords.Name()), sealed, []byte(list))
+	body, err := seal.Open(seal.Derive(b.Ledger.ID.BoxKey(), bucketWords.Name()), sealed, []byte(list))
 	if err != nil {
 		return words, err
 	}
@@ -205,6 +205,6 @@ func (b *Lists) learnWords(j *ImportJob, answers map[string]map[string]string) e
 	}
 	key := []byte(j.list.id)
 	return diskspace.AsFull(
-		b.KV.Put(bucketWords, key, seal.Seal(seal.Derive(b.ID.BoxKey(), bucketWords.Name()), body, key), time.Now().Add(wordsLife)),
+		b.Ledger.KV.Put(bucketWords, key, seal.Seal(seal.Derive(b.Ledger.ID.BoxKey(), bucketWords.Name()), body, key), time.Now().Add(wordsLife)),
 	)
 }

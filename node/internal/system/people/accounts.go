@@ -25,14 +25,14 @@ import (
 func (b *People) DescribeSession(s *Session, c policy.Caller) api.Session {
 	v := b.viewer(c)
 	acc := v.Policy.Accounts[s.User]
-	out := api.Session{User: api.User{ID: s.User.String(), Username: acc.Username, Name: b.StaffName(s.User)}, CSRF: s.CSRF,
+	out := api.Session{User: api.User{ID: s.User.String(), Username: acc.Username, Name: b.Lookup.StaffName(s.User)}, CSRF: s.CSRF,
 		ExpiresAt: s.Expires, BreakGlass: s.BreakGlass != "", MustChange: s.MustChange, Locked: s.Locked, PIN: b.hasPIN(s),
 		SecondFactorDue: s.FactorDue}
 	if s.BreakGlass != "" {
 		out.User.Name = s.BreakGlass
 	}
 	if !s.Locked {
-		own := seal.Derive(b.ID.BoxKey(), "browser/"+s.User.String()+s.BreakGlass)
+		own := seal.Derive(b.Ledger.ID.BoxKey(), "browser/"+s.User.String()+s.BreakGlass)
 		out.Seal = hex.EncodeToString(own[:])
 	}
 	out.SealTagged = true
@@ -42,7 +42,7 @@ func (b *People) DescribeSession(s *Session, c policy.Caller) api.Session {
 
 // Accounts lists every account for the security administrator.
 func (b *People) Accounts(c policy.Caller) (api.AccountList, error) {
-	p := b.Policy.Load()
+	p := b.Ledger.Policy.Load()
 	out := api.AccountList{Items: []api.Account{}}
 	for _, id := range p.People(p.TenantOfCaller(c)) {
 		a, err := b.Account(c, id)
@@ -65,7 +65,7 @@ func (b *People) Account(c policy.Caller, id envelope.RecordID) (api.Account, er
 		return api.Account{
 			ID:       id.String(),
 			Username: f.Record.Text("username"),
-			Name:     b.StaffName(id),
+			Name:     b.Lookup.StaffName(id),
 			Status:   "disabled",
 			Grants:   []api.Grant{},
 		}, nil
@@ -75,11 +75,11 @@ func (b *People) Account(c policy.Caller, id envelope.RecordID) (api.Account, er
 		return api.Account{}, err
 	}
 	status := acc.Status
-	if b.keptOut(b.Policy.Load(), acc) {
+	if b.keptOut(b.Ledger.Policy.Load(), acc) {
 		status = "disabled"
 	}
 	var signIn string
-	if own := b.Policy.Load().Box.Tenant; own != "" && acc.Tenant != own {
+	if own := b.Ledger.Policy.Load().Box.Tenant; own != "" && acc.Tenant != own {
 		signIn = acc.Username + "@" + acc.Tenant
 	}
 	f, err := b.factorOf(id)
@@ -90,8 +90,8 @@ func (b *People) Account(c policy.Caller, id envelope.RecordID) (api.Account, er
 		ID:       id.String(),
 		Username: acc.Username,
 		SignIn:   signIn,
-		Phone:    b.OfficePhone(id),
-		Name:     b.StaffName(id),
+		Phone:    b.Views.OfficePhone(id),
+		Name:     b.Lookup.StaffName(id),
 		Status:   status,
 		Grants:   b.viewer(c).Grants(acc.Grants),
 
@@ -114,7 +114,7 @@ func (b *People) accountVersion(c *route.Call) (string, error) {
 // was chosen; it must be changed at the first sign-in.
 func (b *People) CreateAccount(ctx context.Context, c policy.Caller, a policy.NewAccount) (*domain.Record, string, error) {
 	c = c.One()
-	r, err := b.Did(c, func(r *domain.Record) bool {
+	r, err := b.Ledger.Did(c, func(r *domain.Record) bool {
 		return r.Text("username") == strings.ToLower(strings.TrimSpace(a.Username))
 	})
 	if err != nil {
@@ -123,17 +123,17 @@ func (b *People) CreateAccount(ctx context.Context, c policy.Caller, a policy.Ne
 	if r != nil {
 		return b.withPassword(ctx, r, a.Password)
 	}
-	in, password, err := b.accountInput(b.Policy.Load().TenantOfCaller(c), a, true)
+	in, password, err := b.accountInput(b.Ledger.Policy.Load().TenantOfCaller(c), a, true)
 	if err != nil {
 		return nil, "", err
 	}
-	if r, err = b.Create(ctx, c, records.KindAccount, "", in); err != nil {
+	if r, err = b.Matters.Create(ctx, c, records.KindAccount, "", in); err != nil {
 		return nil, "", err
 	}
 	if kept, err := b.AccountSecret(r.ID); err != nil || kept != in.Fields[records.FieldPassword] { // the request stood already
 		return b.withPassword(ctx, r, password)
 	}
-	return r, password, b.NoteFor(
+	return r, password, b.Ledger.AuditUser(
 		c.User,
 		audit.Entry{Action: "create_account", ObjectKind: records.KindAccount, Object: r.ID.String(), Result: "ok"},
 	)
@@ -150,14 +150,14 @@ func (b *People) withPassword(ctx context.Context, r *domain.Record, password st
 
 // AccountInput is what makes an account of the box's own tenant.
 func (b *People) AccountInput(a policy.NewAccount, mustChange bool) (matter.Input, string, error) {
-	return b.accountInput(b.Policy.Load().Box.Tenant, a, mustChange)
+	return b.accountInput(b.Ledger.Policy.Load().Box.Tenant, a, mustChange)
 }
 
 func (b *People) accountInput(tenant string, a policy.NewAccount, mustChange bool) (matter.Input, string, error) {
 	var wrong errs.InputError
 	a.Username = strings.ToLower(strings.TrimSpace(a.Username))
 	policy.CheckUsername(&wrong, "username", a.Username)
-	p := b.Policy.Load()
+	p := b.Ledger.Policy.Load()
 	if _, taken := p.Holder(tenant, a.Username); taken {
 		wrong.Add("username", "taken", "用户名已有人使用，请换一个", "The user name is taken. Choose another.")
 	}
@@ -188,13 +188,13 @@ func (b *People) SetGrants(ctx context.Context, c policy.Caller, id envelope.Rec
 func (b *People) replaceGrants(
 	ctx context.Context, c policy.Caller, id envelope.RecordID, seen string, grants []domain.Grant,
 ) (*domain.Record, error) {
-	r, err := b.Step(ctx, c.One(), id, "grant", seen, matter.Input{Fields: map[string]any{"grants": policy.GrantTexts(grants)}})
+	r, err := b.Matters.Step(ctx, c.One(), id, "grant", seen, matter.Input{Fields: map[string]any{"grants": policy.GrantTexts(grants)}})
 	if err != nil {
 		return nil, err
 	}
 	return r, errors.Join(
-		b.Sessions.EndOf(id, ""),
-		b.NoteFor(c.User, audit.Entry{Action: "grant", ObjectKind: records.KindAccount, Object: id.String(), Result: "ok"}),
+		b.Views.Sessions.EndOf(id, ""),
+		b.Ledger.AuditUser(c.User, audit.Entry{Action: "grant", ObjectKind: records.KindAccount, Object: id.String(), Result: "ok"}),
 	)
 }
 
@@ -220,7 +220,7 @@ func (b *People) setActive(
 	step string,
 	in matter.Input,
 ) (*domain.Record, error) {
-	r, err := b.Record(id)
+	r, err := b.Ledger.Record(id)
 	if err != nil {
 		return nil, err
 	}
@@ -228,17 +228,17 @@ func (b *People) setActive(
 	if err != nil {
 		return nil, err
 	}
-	if len(said) > 0 && r.Definition.ID == records.KindAccount && b.Sits(r.Custodian) {
+	if len(said) > 0 && r.Definition.ID == records.KindAccount && b.Ledger.HoldsSeat(r.Custodian) {
 		r, err = b.decideApart(ctx, c, r, said, step, in)
 	} else {
-		r, err = b.Step(ctx, c, id, step, "", in)
+		r, err = b.Matters.Step(ctx, c, id, step, "", in)
 	}
 	if err != nil {
 		return nil, err
 	}
 	return r, errors.Join(
-		b.Sessions.EndOf(id, ""),
-		b.NoteFor(c.User, audit.Entry{Action: step + "_account", ObjectKind: records.KindAccount, Object: id.String(), Result: "ok"}),
+		b.Views.Sessions.EndOf(id, ""),
+		b.Ledger.AuditUser(c.User, audit.Entry{Action: step + "_account", ObjectKind: records.KindAccount, Object: id.String(), Result: "ok"}),
 	)
 }
 
@@ -256,8 +256,8 @@ func (b *People) ResetPassword(ctx context.Context, c policy.Caller, id envelope
 		return "", err
 	}
 	return password, errors.Join(
-		b.Sessions.EndOf(id, ""),
-		b.NoteFor(c.User, audit.Entry{Action: "reset_password", ObjectKind: records.KindAccount, Object: id.String(), Result: "ok"}),
+		b.Views.Sessions.EndOf(id, ""),
+		b.Ledger.AuditUser(c.User, audit.Entry{Action: "reset_password", ObjectKind: records.KindAccount, Object: id.String(), Result: "ok"}),
 	)
 }
 
@@ -268,12 +268,12 @@ func (b *People) Unlock(c policy.Caller, id envelope.RecordID) error {
 		return err
 	}
 	for _, name := range []string{acc.Username, acc.Username + "@" + acc.Tenant} {
-		if at := b.Policy.Load().SignsIn(name); at != nil && at.ID == id {
+		if at := b.Ledger.Policy.Load().SignsIn(name); at != nil && at.ID == id {
 			b.Guard.Forgive(name)
 		}
 	}
 	return errors.Join(b.forgiveCodes(id),
-		b.NoteFor(c.User, audit.Entry{Action: "unlock", ObjectKind: records.KindAccount, Object: id.String(), Result: "ok"}))
+		b.Ledger.AuditUser(c.User, audit.Entry{Action: "unlock", ObjectKind: records.KindAccount, Object: id.String(), Result: "ok"}))
 }
 
 // endSessions signs a person out on every device.
@@ -281,19 +281,19 @@ func (b *People) endSessions(c policy.Caller, id envelope.RecordID) error {
 	if _, _, err := b.visibleAccount(c, id); err != nil {
 		return err
 	}
-	if err := b.Sessions.EndOf(id, ""); err != nil {
+	if err := b.Views.Sessions.EndOf(id, ""); err != nil {
 		return err
 	}
-	return b.NoteFor(c.User, audit.Entry{Action: "end_sessions", ObjectKind: records.KindAccount, Object: id.String(), Result: "ok"})
+	return b.Ledger.AuditUser(c.User, audit.Entry{Action: "end_sessions", ObjectKind: records.KindAccount, Object: id.String(), Result: "ok"})
 }
 
 // visibleAccount finds an account that the caller manages.
 func (b *People) visibleAccount(c policy.Caller, id envelope.RecordID) (*policy.Account, *domain.Record, error) {
-	r, def, err := b.Visible(b.Policy.Load(), c.Subject, id)
+	r, def, err := b.Lookup.Visible(b.Ledger.Policy.Load(), c.Subject, id)
 	if err != nil {
 		return nil, nil, err
 	}
-	p := b.Policy.Load() // after the record, whose version must not be newer than the roles
+	p := b.Ledger.Policy.Load() // after the record, whose version must not be newer than the roles
 	acc, ok := p.Accounts[id]
 	if !ok {
 		return nil, nil, errs.ErrNotFound
@@ -307,7 +307,7 @@ func (b *People) visibleAccount(c policy.Caller, id envelope.RecordID) (*policy.
 // AccountByName finds an account for the command line, by the name under which
 // its person signs in here.
 func (b *People) AccountByName(username string) (envelope.RecordID, bool) {
-	acc := b.Policy.Load().SignsIn(strings.ToLower(username))
+	acc := b.Ledger.Policy.Load().SignsIn(strings.ToLower(username))
 	if acc == nil {
 		return envelope.RecordID{}, false
 	}
@@ -321,9 +321,9 @@ func (b *People) KeepPassword(ctx context.Context, id envelope.RecordID) error {
 	if err != nil {
 		return err
 	}
-	_, err = b.Step(
+	_, err = b.Matters.Step(
 		ctx,
-		b.Technician(),
+		b.Matters.Technician(),
 		id,
 		"set_password",
 		"",
@@ -341,7 +341,7 @@ func (b *People) ActAs(username string) (policy.Caller, error) {
 		wrong.Add("user", "unknown_person", "没有启用的账号 "+records.Clip(username), "There is no active account "+records.Clip(username))
 		return c, wrong.OrNil()
 	}
-	return c, b.NoteFor(
+	return c, b.Ledger.AuditUser(
 		envelope.RecordID{},
 		audit.Entry{Action: "act_as", ObjectKind: records.KindAccount, Object: c.User.String(), Result: "ok"},
 	)
@@ -349,7 +349,7 @@ func (b *People) ActAs(username string) (policy.Caller, error) {
 
 // CallerByName gives an account's rights.
 func (b *People) CallerByName(username string) (policy.Caller, bool) {
-	p := b.Policy.Load()
+	p := b.Ledger.Policy.Load()
 	acc := p.SignsIn(strings.ToLower(username))
 	if acc == nil || !acc.Active() {
 		return policy.Caller{}, false

@@ -34,7 +34,7 @@ func TestBreakGlass(t *testing.T) {
 		t.Fatal(err)
 	}
 	stored := passwords.HashPassword(codes[0]) + "\n" + passwords.HashPassword(codes[1])
-	if _, err := b.Step(ctx, b.BoxCaller(), id, "set_password", "",
+	if _, err := b.Step(ctx, b.Ledger.OwnCaller(), id, "set_password", "",
 		matter.Input{Fields: map[string]any{records.FieldPassword: stored}}); err != nil {
 		t.Fatal(err)
 	}
@@ -73,7 +73,7 @@ func TestBreakGlass(t *testing.T) {
 	if life := s.Expires - s.Created; life != people.BreakGlassLife.Milliseconds() {
 		t.Fatalf("it lasts %d ms", life)
 	}
-	if err := b.Settled(ctx); err != nil {
+	if err := b.Ledger.Sync(ctx); err != nil {
 		t.Fatal(err)
 	}
 	for _, role := range domain.AdminRoles() {
@@ -82,7 +82,7 @@ func TestBreakGlass(t *testing.T) {
 			t.Errorf("it does not ring with %s: %v", role, err)
 		}
 	}
-	log, err := b.Storage.Audit.Read(audit.Filter{Action: "break_glass"})
+	log, err := b.Ledger.Storage.Audit.Read(audit.Filter{Action: "break_glass"})
 	if err != nil || !slices.ContainsFunc(log, func(e audit.Entry) bool { return e.Result == "ok" && e.Details["name"] == "张值班" }) {
 		t.Fatalf("who used it is not in the audit: %v", err)
 	}
@@ -178,7 +178,7 @@ func separationOfDuties(t *testing.T, b *apptest.Box) {
 // seeNoCasework in any list, record or stream.
 func seeNoCasework(t *testing.T, b *apptest.Box) {
 	r := b.NewEvent("duty", "机密事项")
-	if err := b.Settled(context.Background()); err != nil {
+	if err := b.Ledger.Sync(context.Background()); err != nil {
 		t.Fatal(err)
 	}
 	for _, role := range domain.AdminRoles() {
@@ -192,7 +192,7 @@ func seeNoCasework(t *testing.T, b *apptest.Box) {
 		if _, err := b.Reveal(c, r.ID, "people/0/name", "contact", "x"); !errors.Is(err, errs.ErrNotFound) {
 			t.Errorf("%s reveals: %v", role, err)
 		}
-		if b.MayHear(c, ledger.Event{Record: r.ID, Kind: "event"}) {
+		if b.Views.MayHear(c, ledger.Event{Record: r.ID, Kind: "event"}) {
 			t.Errorf("%s hears of it", role)
 		}
 		for _, step := range []string{"accept", "note", "amend", "erase"} {
@@ -206,7 +206,7 @@ func seeNoCasework(t *testing.T, b *apptest.Box) {
 func treeStaysATree(t *testing.T, b *apptest.Box) {
 	ctx := context.Background()
 	system := b.Admin(domain.RoleSystemAdmin)
-	orgs := b.Policy.Load().ByCode
+	orgs := b.Ledger.Policy.Load().ByCode
 	for name, c := range map[string]struct {
 		org    string
 		fields map[string]any

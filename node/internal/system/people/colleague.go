@@ -54,7 +54,7 @@ func (b *People) colleagueRoutes() []route.Route {
 }
 
 func (b *People) proposeUsername(c *route.Call, in ColleagueName) (ProposedUsername, error) {
-	p := b.Policy.Load()
+	p := b.Ledger.Policy.Load()
 	return ProposedUsername{policy.ProposeUsername(in.Name, func(name string) bool {
 		_, taken := p.Holder(p.TenantOfCaller(c.Caller), name)
 		return !taken && name != records.BreakGlassUser
@@ -80,11 +80,11 @@ func (b *People) amend(c *route.Call, id envelope.RecordID, in ColleagueDetails)
 	if len(fields) == 0 {
 		return old, nil
 	}
-	if _, err := b.Step(c.Context, c.Caller.One(), id, "amend", c.Seen, matter.Input{Fields: fields}); err != nil {
+	if _, err := b.Matters.Step(c.Context, c.Caller.One(), id, "amend", c.Seen, matter.Input{Fields: fields}); err != nil {
 		return api.Account{}, err
 	}
-	b.Names.Delete(id) // The answer must not wait for the store's commit.
-	if err := b.NoteFor(c.Caller.User, audit.Entry{Action: "amend_account", ObjectKind: records.KindAccount, Object: id.String(),
+	b.Lookup.Names.Delete(id) // The answer must not wait for the store's commit.
+	if err := b.Ledger.AuditUser(c.Caller.User, audit.Entry{Action: "amend_account", ObjectKind: records.KindAccount, Object: id.String(),
 		Result: "ok", Details: map[string]string{"field": strings.Join(matter.SortedKeys(fields), ", ")}}); err != nil {
 		return api.Account{}, err
 	}

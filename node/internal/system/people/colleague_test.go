@@ -57,11 +57,11 @@ func TestNameAndMobileNumberCanBeChanged(t *testing.T) {
 	t.Parallel()
 	b := managedBox(t)
 	duty, id := b.People["duty"].User, "id="+b.UserID("duty")
-	b.StaffName(duty) // The box now remembers the old name.
+	b.Lookup.StaffName(duty) // The box now remembers the old name.
 	name, phone, empty, short := "王小梅", "138 0000 1234", "", "1380000123"
 	got := apptest.Call[api.Account](b, "security", "amendAccount", id, people.ColleagueDetails{Name: &name, Phone: &phone})
-	if got.Name != name || got.Phone != domain.NormalPhone(phone) || b.OfficePhone(duty) != got.Phone {
-		t.Errorf("%+v; call-outs would dial %q", got, b.OfficePhone(duty))
+	if got.Name != name || got.Phone != domain.NormalPhone(phone) || b.Views.OfficePhone(duty) != got.Phone {
+		t.Errorf("%+v; call-outs would dial %q", got, b.Views.OfficePhone(duty))
 	}
 	told := apptest.Call[api.AuditPage](b, "auditor", "listAudit", "action=amend_account", nil).Items
 	if len(told) != 1 || told[0].Sentence != "修改了王小梅（duty01）的姓名、手机" {
@@ -83,12 +83,12 @@ func TestNameChangedByAnyStepIsShown(t *testing.T) {
 	t.Parallel()
 	b := managedBox(t)
 	duty := b.People["duty"].User
-	b.StaffName(duty)
+	b.Lookup.StaffName(duty)
 	b.Take("security", b.MustRecord(duty), "amend", matter.Input{Fields: map[string]any{"name": "王小梅"}})
 	// The box forgets the old name just after the store's commit.
 	fixture.Until(t, "the old name stays", func() bool {
-		fixture.Must(t, b.Settled(t.Context()))
-		return b.StaffName(duty) == "王小梅"
+		fixture.Must(t, b.Ledger.Sync(t.Context()))
+		return b.Lookup.StaffName(duty) == "王小梅"
 	})
 }
 

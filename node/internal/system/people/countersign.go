@@ -28,7 +28,7 @@ func (b *People) Countersign(ctx context.Context, c policy.Caller, in api.Creden
 	if err := b.secondPersonsCode(ctx, acc, in.Code, from); err != nil {
 		return err
 	}
-	return b.NoteFor(acc.ID, audit.Entry{Action: action, Object: object, Result: "agreed", Address: from.Address})
+	return b.Ledger.AuditUser(acc.ID, audit.Entry{Action: action, Object: object, Result: "agreed", Address: from.Address})
 }
 
 // secondPersonsCode asks of a second person what signing in would ask.

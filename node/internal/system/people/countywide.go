@@ -43,7 +43,7 @@ func (b *People) countyWays() countywide.Definition {
 // ways are those in force: the county's or the box's own.
 func (b *People) ways() (w SignInWays, err error) {
 	value := b.countySignIn.Value()
-	if value == nil || b.IsTrial() { // People sign in to a trial copy with the box's own passwords.
+	if value == nil || b.Ledger.IsTrial() { // People sign in to a trial copy with the box's own passwords.
 		return b.ownWays()
 	}
 	err = json.Unmarshal(value, &w)

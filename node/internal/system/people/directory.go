@@ -56,7 +56,7 @@ func (b *People) wayIn(ctx context.Context, visit Visit, acc *policy.Account, us
 // wrongCredentials is the same for every name. A box that is still applying the county's history, as a replaced one does,
 // cannot know that a password is wrong.
 func (b *People) wrongCredentials() error {
-	if link, _ := b.AskCounty(); link.In > countylink.InFlight {
+	if link, _ := b.Ledger.LinkStatus(); link.In > countylink.InFlight {
 		return errs.ErrCatchingUp
 	}
 	return errs.ErrCredentials
@@ -79,7 +79,7 @@ func (b *People) directoryKnows(ctx context.Context, username, password string) 
 	case last.rests():
 		return false, last.directoryFault
 	default:
-		fault = w.withDirectory(ctx, b.Dialer(), func(d directory) *directoryFault {
+		fault = w.withDirectory(ctx, b.Ledger.Dialer(), func(d directory) *directoryFault {
 			entry, fault := d.entryOf(username)
 			if fault == nil {
 				known, fault = d.accepts(entry, password)
@@ -99,12 +99,12 @@ func (b *People) directoryKnows(ctx context.Context, username, password string) 
 // logDirectory keeps only the result code of a server's answer, whose text may repeat a person's name.
 func (b *People) logDirectory(fault *directoryFault) {
 	if fault.away() {
-		b.Log.Warn("the directory does not answer", "err", fault.cause)
+		b.Ledger.Log.Warn("the directory does not answer", "err", fault.cause)
 		return
 	}
 	said := new(ldap.Error)
 	errors.As(fault.cause, &said)
-	b.Log.Warn("a setting of the directory is wrong", "err", fault, "status", said.ResultCode)
+	b.Ledger.Log.Warn("a setting of the directory is wrong", "err", fault, "status", said.ResultCode)
 }
 
 func (b *People) checkDirectory() []health.Check {

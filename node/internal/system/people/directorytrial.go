@@ -46,7 +46,7 @@ func (b *People) tryDirectory(c *route.Call, in DirectoryTrial) (out DirectoryVe
 	if err := b.Guard.Admit(visit, time.Now()); err != nil {
 		return out, err
 	}
-	fault := w.withDirectory(c.Context, b.Dialer(), func(d directory) (fault *directoryFault) {
+	fault := w.withDirectory(c.Context, b.Ledger.Dialer(), func(d directory) (fault *directoryFault) {
 		if out.Entry, fault = d.entryOf(name); fault == nil {
 			out.Directory, fault = d.verdict(out.Entry, in.Password)
 		}
@@ -66,13 +66,13 @@ func (b *People) tryDirectory(c *route.Call, in DirectoryTrial) (out DirectoryVe
 		b.Guard.Fail(visit, time.Now())
 	}
 	details := map[string]string{"server": w.Directory}
-	acc := b.Policy.Load().SignsIn(name)
+	acc := b.Ledger.Policy.Load().SignsIn(name)
 	if acc != nil { // What else was typed may be somebody's password.
 		details["username"] = acc.Username
 	}
 	out.Account = b.standing(acc)
 	return out, errors.Join(err,
-		b.NoteFor(c.Caller.User, audit.Entry{Action: "sign_in_trial", Result: result, Address: c.Address(), Details: details}))
+		b.Ledger.AuditUser(c.Caller.User, audit.Entry{Action: "sign_in_trial", Result: result, Address: c.Address(), Details: details}))
 }
 
 func (d directory) verdict(entry, password string) (string, *directoryFault) {
@@ -108,7 +108,7 @@ func (b *People) standing(acc *policy.Account) string {
 		return "missing"
 	case !b.vouchable(acc):
 		return "own_password_only"
-	case b.mayEnter(b.Policy.Load(), acc) != nil:
+	case b.mayEnter(b.Ledger.Policy.Load(), acc) != nil:
 		return "disabled"
 	}
 	return "ready"

@@ -24,10 +24,10 @@ import (
 // saidApart lists what other boxes did to an account and nobody has decided on.
 func (b *People) saidApart(r *domain.Record) (said []domain.LateStep, err error) {
 	said = r.Undecided()
-	if r.Erased || !b.County.Undecided.Has(r.ID) {
+	if r.Erased || !b.Ledger.County.Undecided.Has(r.ID) {
 		return said, nil
 	}
-	s, err := b.Shadow(r.ID)
+	s, err := b.Ledger.Shadow(r.ID)
 	if s == nil || err != nil {
 		return said, err
 	}
@@ -79,10 +79,10 @@ func (b *People) keptOut(p *policy.Policy, acc *policy.Account) bool {
 }
 
 func (b *People) isEndedApart(acc *policy.Account) bool {
-	if !acc.Active() || !acc.Late && !b.County.Undecided.Has(acc.ID) {
+	if !acc.Active() || !acc.Late && !b.Ledger.County.Undecided.Has(acc.ID) {
 		return false
 	}
-	r, err := b.Record(acc.ID)
+	r, err := b.Ledger.Record(acc.ID)
 	if err != nil {
 		return true // nobody knows
 	}
@@ -93,14 +93,14 @@ func (b *People) isEndedApart(acc *policy.Account) bool {
 // apart lists the accounts of which boxes say different things, for whoever
 // decides on them here.
 func (v *viewer) apart() (out []api.AccountApart, err error) {
-	ids, err := v.Box.ToDecide()
+	ids, err := v.Box.Views.ToDecide()
 	if err != nil {
 		return nil, err
 	}
 	for _, id := range ids {
 		f, err := v.Found(id)
 		if errors.Is(err, errs.ErrNotFound) ||
-			err == nil && (f.Def.ID != records.KindAccount || f.Sight < domain.SightTeam || !v.Box.Sits(f.Record.Custodian)) {
+			err == nil && (f.Def.ID != records.KindAccount || f.Sight < domain.SightTeam || !v.Box.Ledger.HoldsSeat(f.Record.Custodian)) {
 			continue
 		}
 		if err != nil {
@@ -126,7 +126,7 @@ func (v *viewer) accountApart(f lookup.Found, said []domain.LateStep) (api.Accou
 		return api.AccountApart{}, false
 	}
 	l := said[len(said)-1]
-	out := api.AccountApart{ID: r.ID.String(), Username: r.Text("username"), Name: v.Box.StaffName(r.ID),
+	out := api.AccountApart{ID: r.ID.String(), Username: r.Text("username"), Name: v.Box.Lookup.StaffName(r.ID),
 		Here: v.StateTitle(f.Def, r.State), Enable: v.Say("按本机的保留", "Keep it as it is here")}
 	if ended := endedApart(said); ended != nil && r.State == policy.AccountActive {
 		l = *ended
@@ -135,11 +135,11 @@ func (v *viewer) accountApart(f lookup.Found, said []domain.LateStep) (api.Accou
 	if r.Refused {
 		l = said[0]
 		out.Username, _ = l.Open["username"].(string)
-		out.Name = v.Box.LateText(r, l, "name")
+		out.Name = v.Box.Lookup.LateText(r, l, "name")
 		out.Here = v.Say("没有这个账号", "there is no such account")
 		id, taken := v.Policy.Holder(r.Custodian, out.Username)
 		if holder := v.Policy.Accounts[id]; taken && holder != nil {
-			out.Here = v.Say("登录名已由", "the name is that of ") + v.Box.StaffName(holder.ID) + v.Say("使用", "")
+			out.Here = v.Say("登录名已由", "the name is that of ") + v.Box.Lookup.StaffName(holder.ID) + v.Say("使用", "")
 		}
 		out.Enable = v.Say("收下，登录名为 ", "Take it in as ") + v.Policy.FreeName(r.Custodian, out.Username)
 		out.Disable = v.Say("不收", "Leave it out")
@@ -182,7 +182,7 @@ func (b *People) decideApart(
 		if ended != nil {
 			in.Inputs = withQuote(in.Inputs, ended.Op)
 		}
-		if after, err = b.Step(ctx, c, r.ID, step, "", in); err != nil {
+		if after, err = b.Matters.Step(ctx, c, r.ID, step, "", in); err != nil {
 			return nil, err
 		}
 	}
@@ -190,7 +190,7 @@ func (b *People) decideApart(
 		if step == "disable" && !r.Refused && ended != nil && l.Op == ended.Op {
 			continue
 		}
-		if _, err := b.Step(ctx, c, r.ID, "note", "", matter.Input{Inputs: withQuote(nil, l.Op), Note: about}); err != nil {
+		if _, err := b.Matters.Step(ctx, c, r.ID, "note", "", matter.Input{Inputs: withQuote(nil, l.Op), Note: about}); err != nil {
 			return nil, err
 		}
 	}
@@ -210,14 +210,14 @@ func withQuote(inputs map[string]any, op envelope.OpID) map[string]any {
 func (b *People) takeIn(ctx context.Context, c policy.Caller, r *domain.Record, l domain.LateStep) (*domain.Record, error) {
 	said := domain.Record{Open: l.Open}
 	fields := map[string]any{
-		"username":    b.Policy.Load().FreeName(r.Custodian, said.Text("username")),
+		"username":    b.Ledger.Policy.Load().FreeName(r.Custodian, said.Text("username")),
 		"grants":      said.List("grants"),
 		"must_change": l.Open["must_change"] == true,
 	}
 	for _, path := range []string{"name", "phone", "post", records.FieldPassword} {
-		if text := b.LateText(r, l, path); text != "" {
+		if text := b.Lookup.LateText(r, l, path); text != "" {
 			fields[path] = text
 		}
 	}
-	return b.Create(ctx, c, records.KindAccount, "", matter.Input{Fields: fields})
+	return b.Matters.Create(ctx, c, records.KindAccount, "", matter.Input{Fields: fields})
 }

@@ -107,7 +107,7 @@ func (b *People) ownAccount(c *route.Call) (*policy.Account, error) {
 	if c.Session == nil || c.Session.BreakGlass != "" {
 		return nil, errs.ErrForbidden
 	}
-	return b.Policy.Load().Accounts[c.Session.User], nil
+	return b.Ledger.Policy.Load().Accounts[c.Session.User], nil
 }
 
 func (b *People) recentlySignedIn(c *route.Call) (*policy.Account, error) {
@@ -130,13 +130,13 @@ func (b *People) showFactor(c *route.Call, _ route.None) (SecondFactor, error) {
 }
 
 func (b *People) enrollingKey() seal.Key {
-	return seal.Derive(b.ID.BoxKey(), "second-factor/enrolling")
+	return seal.Derive(b.Ledger.ID.BoxKey(), "second-factor/enrolling")
 }
 
 // enrolling is the secret that a session was shown, or nil.
 func (b *People) enrolling(s *Session) (*otp.Key, error) {
 	name := passwords.SessionKey(s.Token)
-	sealed, shown, err := b.KV.Get(bucketEnrolling, name)
+	sealed, shown, err := b.Ledger.KV.Get(bucketEnrolling, name)
 	if err != nil || !shown {
 		return nil, err
 	}
@@ -166,7 +166,7 @@ func (b *People) beginEnrolment(c *route.Call, _ route.None) (Enrolment, error) 
 	name := passwords.SessionKey(c.Session.Token)
 	qr, err := printing.QR(key.URL())
 	return Enrolment{Secret: key.Secret(), QR: qr}, errors.Join(err,
-		b.KV.Put(bucketEnrolling, name, seal.Seal(b.enrollingKey(), []byte(key.URL()), name), time.Now().Add(enrollingLife)))
+		b.Ledger.KV.Put(bucketEnrolling, name, seal.Seal(b.enrollingKey(), []byte(key.URL()), name), time.Now().Add(enrollingLife)))
 }
 
 // confirmEnrolment replaces an earlier secret only now, when the new app has shown that it works.
@@ -191,8 +191,8 @@ func (b *People) confirmEnrolment(c *route.Call, in api.SecondCode) (RecoveryCod
 	if err != nil {
 		return out, err
 	}
-	return out, errors.Join(b.KV.Delete(bucketEnrolling, passwords.SessionKey(c.Session.Token)), b.forgiveCodes(acc.ID),
-		b.Sessions.EndOf(acc.ID, c.Session.Token))
+	return out, errors.Join(b.Ledger.KV.Delete(bucketEnrolling, passwords.SessionKey(c.Session.Token)), b.forgiveCodes(acc.ID),
+		b.Views.Sessions.EndOf(acc.ID, c.Session.Token))
 }
 
 func (b *People) renewCodes(c *route.Call, _ route.None) (RecoveryCodes, error) {
@@ -222,8 +222,8 @@ func (b *People) issueCodes(c *route.Call, acc *policy.Account, secret, action s
 	if err := b.keepFactor(c.Context, acc, f); err != nil {
 		return RecoveryCodes{}, err
 	}
-	return out, errors.Join(b.Sessions.Change(c.Session, func(s *Session) { s.FactorDue = "" }),
-		b.NoteFor(acc.ID, audit.Entry{Action: action, Result: "ok", Address: c.Session.Address}))
+	return out, errors.Join(b.Views.Sessions.Change(c.Session, func(s *Session) { s.FactorDue = "" }),
+		b.Ledger.AuditUser(acc.ID, audit.Entry{Action: action, Result: "ok", Address: c.Session.Address}))
 }
 
 func (b *People) endFactor(c *route.Call, none route.None) (route.None, error) {
@@ -242,8 +242,8 @@ func (b *People) endFactor(c *route.Call, none route.None) (route.None, error) {
 	if err := b.keepFactor(c.Context, acc, factor{}); err != nil {
 		return none, err
 	}
-	return none, errors.Join(b.Sessions.Change(c.Session, func(s *Session) { s.FactorDue = "" }),
-		b.NoteFor(acc.ID, audit.Entry{Action: "end_second_factor", Result: "ok", Address: c.Session.Address}))
+	return none, errors.Join(b.Views.Sessions.Change(c.Session, func(s *Session) { s.FactorDue = "" }),
+		b.Ledger.AuditUser(acc.ID, audit.Entry{Action: "end_second_factor", Result: "ok", Address: c.Session.Address}))
 }
 
 // ResetSecondFactor removes another person's second factor and ends their sessions. If their role requires one, they
@@ -255,7 +255,7 @@ func (b *People) ResetSecondFactor(ctx context.Context, c policy.Caller, id enve
 		return err
 	case id == c.User || acc.Username == records.BreakGlassUser:
 		return errs.ErrForbidden
-	case !policy.IsMachine(c.Subject) && acc.Tenant != b.Policy.Load().TenantOfCaller(c):
+	case !policy.IsMachine(c.Subject) && acc.Tenant != b.Ledger.Policy.Load().TenantOfCaller(c):
 		return errs.ErrForbidden
 	case !acc.Active():
 		return errs.ErrState // The step would make a locked account active.
@@ -265,20 +265,21 @@ func (b *People) ResetSecondFactor(ctx context.Context, c policy.Caller, id enve
 	if err := b.keepFactor(ctx, acc, factor{}); err != nil {
 		return err
 	}
-	return errors.Join(b.forgiveCodes(id), b.Sessions.EndOf(id, ""),
-		b.NoteFor(c.User, audit.Entry{Action: "reset_second_factor", ObjectKind: records.KindAccount, Object: id.String(), Result: "ok"}))
+	return errors.Join(b.forgiveCodes(id), b.Views.Sessions.EndOf(id, ""),
+		b.Ledger.AuditUser(c.User, audit.Entry{Action: "reset_second_factor", ObjectKind: records.KindAccount, Object: id.String(),
+			Result: "ok"}))
 }
 
 // revivedFactors names, for the review of a restore, those who still have the recovery codes of the backup.
 func (b *People) revivedFactors(int64) (all []view.Access, err error) {
-	p := b.Policy.Load()
-	for _, id := range p.People(b.Organisation()) {
+	p := b.Ledger.Policy.Load()
+	for _, id := range p.People(b.Ledger.Organisation()) {
 		f, err := b.factorOf(id)
 		if err != nil {
 			return nil, err
 		}
 		if acc := p.Accounts[id]; acc.Active() && b.revived(acc, f) {
-			all = append(all, b.AccessOf(acc))
+			all = append(all, b.Views.AccessOf(acc))
 		}
 	}
 	return all, nil

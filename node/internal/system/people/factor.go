@@ -69,7 +69,7 @@ var (
 )
 
 func (b *People) factorOf(id envelope.RecordID) (f factor, err error) {
-	r, err := b.Record(id)
+	r, err := b.Ledger.Record(id)
 	if err != nil {
 		return f, err
 	}
@@ -82,7 +82,7 @@ func (b *People) openJSON(r *domain.Record, field string, into any) error {
 	if !has {
 		return nil
 	}
-	text, err := b.Open(r, sealed)
+	text, err := b.Ledger.Open(r, sealed)
 	if err != nil {
 		return err
 	}
@@ -95,15 +95,15 @@ func (b *People) keepFactor(ctx context.Context, acc *policy.Account, f factor) 
 	if err != nil {
 		return err
 	}
-	_, err = b.Step(ctx, b.BoxCallerFor(acc.Tenant), acc.ID, "set_password", "",
+	_, err = b.Matters.Step(ctx, b.Ledger.SystemCaller(acc.Tenant), acc.ID, "set_password", "",
 		matter.Input{Fields: map[string]any{records.FieldSecondFactor: string(text)}})
 	return err
 }
 
 // lastRestore is the time of the restore that this box came from, and 0 for none or for a guest's account.
 func (b *People) lastRestore(acc *policy.Account) int64 {
-	r, restored := b.RestorationOf()
-	if !restored || b.IsTrial() || acc.Tenant != b.Organisation() {
+	r, restored := b.Ledger.RestorationOf()
+	if !restored || b.Ledger.IsTrial() || acc.Tenant != b.Ledger.Organisation() {
 		return 0
 	}
 	return r.At
@@ -133,7 +133,7 @@ func (b *People) secondStep(ctx context.Context, acc *policy.Account, code strin
 		by, err = byRecovery, b.spendRecoveryCode(ctx, acc, f, code, from)
 	}
 	if err != nil {
-		err = errors.Join(err, b.Note(audit.Entry{Action: "sign_in", Result: "failed", Address: from.Address,
+		err = errors.Join(err, b.Ledger.AuditSystem(audit.Entry{Action: "sign_in", Result: "failed", Address: from.Address,
 			Details: map[string]string{"username": acc.Username, "factor": by}}))
 	}
 	return by, err
@@ -177,14 +177,14 @@ func (w wrongCodes) pause(now int64) time.Duration {
 // tryAppCode counts a try before it looks, so a try that cannot be counted is not made.
 func (b *People) tryAppCode(id envelope.RecordID, secret, code string) error {
 	var wrong wrongCodes
-	raw, counted, err := b.KV.Get(bucketCodeTries, id[:])
+	raw, counted, err := b.Ledger.KV.Get(bucketCodeTries, id[:])
 	if err == nil && counted {
 		err = json.Unmarshal(raw, &wrong)
 	}
 	if err != nil {
 		return err
 	}
-	now, _ := b.Clock.Now()
+	now, _ := b.Ledger.Clock.Now()
 	if pause := wrong.pause(now); pause > 0 {
 		minutes := int((pause + time.Minute - 1) / time.Minute)
 		return &route.TurnedAway{Status: http.StatusTooManyRequests, Code: "codes_paused", Retry: minutes * 60,
@@ -192,7 +192,7 @@ func (b *People) tryAppCode(id envelope.RecordID, secret, code string) error {
 			EN: fmt.Sprintf("Too many wrong codes. Try again in %d minutes, use a recovery code, or ask the security administrator.", minutes)}
 	}
 	if raw, err = json.Marshal(wrongCodes{wrong.Count + 1, now}); err == nil {
-		err = b.KV.Put(bucketCodeTries, id[:], raw, time.Time{})
+		err = b.Ledger.KV.Put(bucketCodeTries, id[:], raw, time.Time{})
 	}
 	if err == nil {
 		err = b.spendAppCode(secret, code)
@@ -200,28 +200,28 @@ func (b *People) tryAppCode(id envelope.RecordID, secret, code string) error {
 	if err != nil {
 		return err
 	}
-	return b.KV.Delete(bucketCodeTries, id[:])
+	return b.Ledger.KV.Delete(bucketCodeTries, id[:])
 }
 
 // forgiveCodes lets a person try both kinds of code again.
 func (b *People) forgiveCodes(id envelope.RecordID) error {
 	b.Guard.Forgive(recoveryVisits(id))
-	return b.KV.Delete(bucketCodeTries, id[:])
+	return b.Ledger.KV.Delete(bucketCodeTries, id[:])
 }
 
 // spendAppCode takes the code of this period or of one beside it, once. A code of any other period is spent too:
 // otherwise the answer about the clock would tell a guesser when that code will be valid.
 func (b *People) spendAppCode(secret, code string) error {
-	now, quality := b.Clock.Now()
+	now, quality := b.Ledger.Clock.Now()
 	current := now / codePeriod.Milliseconds()
 	period, found := periodOf(secret, code, current)
 	if !found {
 		return wrongCode(now, quality)
 	}
 	key := sha256.Sum256([]byte(secret + "\x00" + strconv.FormatInt(period, 10)))
-	_, spent, err := b.KV.Get(bucketSpent, key[:])
+	_, spent, err := b.Ledger.KV.Get(bucketSpent, key[:])
 	if err == nil && !spent {
-		err = b.KV.Put(bucketSpent, key[:], []byte{1}, time.Now().Add(2*driftSought))
+		err = b.Ledger.KV.Put(bucketSpent, key[:], []byte{1}, time.Now().Add(2*driftSought))
 	}
 	switch drift := time.Duration(current-period) * codePeriod; {
 	case err != nil:

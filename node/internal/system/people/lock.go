@@ -29,7 +29,7 @@ func (b *People) SetLock(ctx context.Context, s *Session, in api.LockInput) erro
 	case in.Locked && s.BreakGlass != "":
 		return errs.ErrForbidden // its code was good for one time
 	case in.Locked:
-		return b.Sessions.Change(s, func(s *Session) { s.Locked = true })
+		return b.Views.Sessions.Change(s, func(s *Session) { s.Locked = true })
 	case in.Password != "":
 		return b.openByPassword(ctx, s, in)
 	}
@@ -40,16 +40,17 @@ func (b *People) SetLock(ctx context.Context, s *Session, in api.LockInput) erro
 }
 
 func (b *People) noteOpening(s *Session, by, result string) error {
-	return b.NoteFor(s.User, audit.Entry{Action: "open_session", Result: result, Address: s.Address, Details: map[string]string{"by": by}})
+	return b.Ledger.AuditUser(s.User, audit.Entry{Action: "open_session", Result: result, Address: s.Address,
+		Details: map[string]string{"by": by}})
 }
 
 // openByPIN counts a try before it looks, so that many at once are no more
 // tries than one after the other.
 func (b *People) openByPIN(s *Session, pin string) error {
-	if err := b.Sessions.Change(s, func(s *Session) { s.Tries++ }); err != nil {
+	if err := b.Views.Sessions.Change(s, func(s *Session) { s.Tries++ }); err != nil {
 		return err
 	}
-	hash, ok, err := b.KV.Get(bucketPINs, s.User[:])
+	hash, ok, err := b.Ledger.KV.Get(bucketPINs, s.User[:])
 	if err != nil {
 		return err
 	}
@@ -59,11 +60,11 @@ func (b *People) openByPIN(s *Session, pin string) error {
 	if !passwords.CheckPassword(pin, string(hash)) {
 		return errs.ErrPIN
 	}
-	return b.Sessions.Change(s, (*Session).Unlock)
+	return b.Views.Sessions.Change(s, (*Session).Unlock)
 }
 
 func (b *People) openByPassword(ctx context.Context, s *Session, in api.LockInput) error {
-	acc := b.Policy.Load().Accounts[s.User]
+	acc := b.Ledger.Policy.Load().Accounts[s.User]
 	visit := Visit{Name: "open\x00" + acc.Username, From: s.Address, Address: s.Address, Known: true}
 	leave, err := b.Guard.Enter(ctx, visit, time.Now())
 	if err != nil {
@@ -71,7 +72,7 @@ func (b *People) openByPassword(ctx context.Context, s *Session, in api.LockInpu
 	}
 	defer leave()
 	if _, err := b.wayIn(ctx, visit, acc, acc.Username, in.Password); err != nil {
-		return errors.Join(err, b.NoteFor(s.User, audit.Entry{Action: "sign_in", Result: "failed", Address: s.Address}))
+		return errors.Join(err, b.Ledger.AuditUser(s.User, audit.Entry{Action: "sign_in", Result: "failed", Address: s.Address}))
 	}
 	b.Guard.clear(visit)
 	if in.NewPIN != "" {
@@ -80,11 +81,11 @@ func (b *People) openByPassword(ctx context.Context, s *Session, in api.LockInpu
 			wrong.Add("new_pin", "weak", "PIN 为 4–6 位数字，不能全部相同或顺连", "A PIN has 4 to 6 digits, not all the same and not in a row.")
 			return &wrong
 		}
-		if err := b.KV.Put(bucketPINs, s.User[:], []byte(passwords.HashPassword(in.NewPIN)), time.Now().Add(pinLife)); err != nil {
+		if err := b.Ledger.KV.Put(bucketPINs, s.User[:], []byte(passwords.HashPassword(in.NewPIN)), time.Now().Add(pinLife)); err != nil {
 			return err
 		}
 	}
-	if err := b.Sessions.Change(s, (*Session).Unlock); err != nil {
+	if err := b.Views.Sessions.Change(s, (*Session).Unlock); err != nil {
 		return err
 	}
 	return b.noteOpening(s, "password", "ok")
@@ -92,7 +93,7 @@ func (b *People) openByPassword(ctx context.Context, s *Session, in api.LockInpu
 
 // hasPIN reports whether a PIN may still open a session.
 func (b *People) hasPIN(s *Session) bool {
-	_, ok, err := b.KV.Get(bucketPINs, s.User[:])
+	_, ok, err := b.Ledger.KV.Get(bucketPINs, s.User[:])
 	return err == nil && ok && s.Tries < PinTries
 }
 

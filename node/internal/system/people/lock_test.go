@@ -70,7 +70,7 @@ func TestABoxThatCatchesUpDoesNotCallAPasswordWrong(t *testing.T) {
 		{5000, "newcomer", password, errs.ErrCatchingUp},
 		{countylink.InFlight, "newcomer", password, errs.ErrCredentials},
 	} {
-		b.ConnectCounty(func() (countylink.CountyLink, bool) { return countylink.CountyLink{In: c.lacks}, true })
+		b.Files.ConnectCounty(func() (countylink.CountyLink, bool) { return countylink.CountyLink{In: c.lacks}, true })
 		_, err := b.SignIn(t.Context(), c.name, c.password, people.Origin{Address: "10.0.0.1"})
 		if !errors.Is(err, c.want) || errors.Is(err, errs.ErrCatchingUp) != (c.want != nil && c.lacks > countylink.InFlight) {
 			t.Errorf("%s at a box that lacks %d entries: %v, want %v", c.name, c.lacks, err, c.want)

@@ -9,12 +9,18 @@ import (
 	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/node/internal/core/countywide"
 	"github.com/fengqiao/fengqiao/node/internal/core/jobs"
+	"github.com/fengqiao/fengqiao/node/internal/core/ledger"
+	"github.com/fengqiao/fengqiao/node/internal/core/lookup"
+	"github.com/fengqiao/fengqiao/node/internal/core/matter"
 	"github.com/fengqiao/fengqiao/node/internal/core/view"
 )
 
 // People are those who may sign in.
 type People struct {
-	*view.Views
+	Ledger  *ledger.Ledger
+	Lookup  *lookup.Lookup
+	Matters *matter.Matters
+	Views   *view.Views
 
 	Guard *Guard
 
@@ -28,24 +34,24 @@ type People struct {
 }
 
 // New stands on the layer below, and adds its work there.
-func New(below *view.Views) *People {
-	b := &People{Views: below}
+func New(core *view.Views) *People {
+	b := &People{Ledger: core.Ledger, Lookup: core.Lookup, Matters: core.Matters, Views: core}
 	b.prepare()
 	return b
 }
 
 func (b *People) prepare() {
 	b.Guard = NewGuard()
-	b.Added.Left = func(account envelope.RecordID) error { return b.Sessions.EndOf(account, "") }
-	b.Routes = append(b.Routes, b.routes()...)
-	b.Routes = append(b.Routes, b.colleagueRoutes()...)
-	b.Routes = append(b.Routes, b.wayRoutes()...)
-	b.Routes = append(b.Routes, b.ruleRoutes()...)
-	b.Routes = append(b.Routes, b.factorRoutes()...)
-	b.ViewHooks.Revivable = append(b.ViewHooks.Revivable, view.Revivable{ID: "second_factors", List: b.revivedFactors})
+	b.Ledger.Added.Left = func(account envelope.RecordID) error { return b.Views.Sessions.EndOf(account, "") }
+	b.Views.Routes = append(b.Views.Routes, b.routes()...)
+	b.Views.Routes = append(b.Views.Routes, b.colleagueRoutes()...)
+	b.Views.Routes = append(b.Views.Routes, b.wayRoutes()...)
+	b.Views.Routes = append(b.Views.Routes, b.ruleRoutes()...)
+	b.Views.Routes = append(b.Views.Routes, b.factorRoutes()...)
+	b.Views.ViewHooks.Revivable = append(b.Views.ViewHooks.Revivable, view.Revivable{ID: "second_factors", List: b.revivedFactors})
 	b.prepareSheet()
-	b.Added.Jobs.Add(jobs.Job{Name: "sign_in.rules", Every: time.Minute, Run: b.storeFoundingRules})
-	b.countySignIn = b.Shared.Add(b.countyWays())
-	b.Routes = append(b.Routes, b.countySignIn.Routes()...)
-	b.Added.Health = append(b.Added.Health, b.checkDirectory)
+	b.Ledger.Added.Jobs.Add(jobs.Job{Name: "sign_in.rules", Every: time.Minute, Run: b.storeFoundingRules})
+	b.countySignIn = b.Views.Shared.Add(b.countyWays())
+	b.Views.Routes = append(b.Views.Routes, b.countySignIn.Routes()...)
+	b.Ledger.Added.Health = append(b.Ledger.Added.Health, b.checkDirectory)
 }

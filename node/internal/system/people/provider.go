@@ -57,13 +57,13 @@ func (b *People) flowOf(ctx context.Context, back, secret string) (*flow, error)
 	if err != nil || w.Issuer == "" {
 		return nil, cmp.Or[error](err, errProviderAway)
 	}
-	ctx, p, err := w.provider(ctx, b.Dialer())
+	ctx, p, err := w.provider(ctx, b.Ledger.Dialer())
 	if err != nil {
-		b.Log.Warn("the OpenID provider does not answer", "err", err)
+		b.Ledger.Log.Warn("the OpenID provider does not answer", "err", err)
 		return nil, errProviderAway
 	}
 	derive := func(purpose string) string {
-		return base64.RawURLEncoding.EncodeToString(seal.MAC(seal.Derive(b.ID.BoxKey(), "oidc"), []byte(purpose), []byte(secret)))
+		return base64.RawURLEncoding.EncodeToString(seal.MAC(seal.Derive(b.Ledger.ID.BoxKey(), "oidc"), []byte(purpose), []byte(secret)))
 	}
 	config := oauth2.Config{ClientID: w.Client, ClientSecret: w.ClientSecret, Endpoint: p.Endpoint(), RedirectURL: back,
 		Scopes: w.scopes()}
@@ -99,14 +99,14 @@ func (b *People) SignInByProvider(ctx context.Context, back, secret, state, code
 	}
 	name, err := f.name(code)
 	if err != nil {
-		b.Log.Warn("the OpenID provider did not vouch", "err", err)
+		b.Ledger.Log.Warn("the OpenID provider did not vouch", "err", err)
 		return nil, errNotVouched
 	}
-	p := b.Policy.Load()
+	p := b.Ledger.Policy.Load()
 	acc := p.SignsIn(name)
 	if !b.vouchable(acc) {
 		failed := audit.Entry{Action: "sign_in", Result: "failed", Address: from.Address, Details: map[string]string{"by": wayProvider}}
-		return nil, errors.Join(errNoAccount, b.Note(failed))
+		return nil, errors.Join(errNoAccount, b.Ledger.AuditSystem(failed))
 	}
 	if err := b.mayEnter(p, acc); err != nil {
 		return nil, err

@@ -42,13 +42,13 @@ func (r SignInRules) asksFactorOf(acc *policy.Account) bool {
 
 func (b *People) ruleRoutes() []route.Route {
 	rules := &route.State{Version: func(c *route.Call) (string, error) {
-		return b.VersionOf(rulesID(b.Policy.Load().TenantOfCaller(c.Caller)))
+		return b.Lookup.VersionOf(rulesID(b.Ledger.Policy.Load().TenantOfCaller(c.Caller)))
 	}}
 	return []route.Route{
 		route.New(route.Route{Right: managers, Method: route.Get, Path: "/sign-in/rules", ID: "getSignInRules",
 			State: rules, Summary: "Which roles need a second factor, and how long a password lasts"},
 			func(c *route.Call, _ route.None) (SignInRules, error) {
-				return b.rulesOf(b.Policy.Load().TenantOfCaller(c.Caller))
+				return b.rulesOf(b.Ledger.Policy.Load().TenantOfCaller(c.Caller))
 			}),
 		route.New(route.Route{Right: managers, Method: route.Put, Path: "/sign-in/rules", ID: "putSignInRules", Repeat: route.Harmless,
 			State: rules, Summary: "Set them; they hold from each person's next sign-in"}, b.putRules),
@@ -62,13 +62,13 @@ func rulesID(tenant string) envelope.RecordID {
 
 func (b *People) rulesOf(tenant string) (SignInRules, error) {
 	rules := SignInRules{SecondFactor: []string{}}
-	founding := b.ID.Extra(extraFoundingRules) // Reading in the direction of the move cannot miss them.
-	r, err := b.Record(rulesID(tenant))
+	founding := b.Ledger.ID.Extra(extraFoundingRules) // Reading in the direction of the move cannot miss them.
+	r, err := b.Ledger.Record(rulesID(tenant))
 	switch {
 	case err == nil:
 		err = b.openJSON(r, "settings", &rules)
 	case !errors.Is(err, errs.ErrNotFound):
-	case founding != "" && tenant == b.Organisation():
+	case founding != "" && tenant == b.Ledger.Organisation():
 		err = json.Unmarshal([]byte(founding), &rules)
 	default:
 		err = nil
@@ -78,7 +78,7 @@ func (b *People) rulesOf(tenant string) (SignInRules, error) {
 
 func (b *People) putRules(c *route.Call, in SignInRules) (SignInRules, error) {
 	in.SecondFactor = append([]string{}, slices.Compact(slices.Sorted(slices.Values(in.SecondFactor)))...)
-	p := b.Policy.Load()
+	p := b.Ledger.Policy.Load()
 	if slices.ContainsFunc(in.SecondFactor, func(role string) bool { return !slices.Contains(domain.Roles(), role) }) {
 		return in, errs.Wrong("second_factor", "unknown_role", "没有这个角色", "There is no such role.")
 	}
@@ -98,7 +98,7 @@ func (b *People) putRules(c *route.Call, in SignInRules) (SignInRules, error) {
 	if len(in.SecondFactor) > 0 {
 		details["factor_roles"] = strings.Join(in.SecondFactor, ",")
 	}
-	return in, b.NoteFor(c.Caller.User, audit.Entry{Action: "sign_in_rules", Result: "ok", Details: details})
+	return in, b.Ledger.AuditUser(c.Caller.User, audit.Entry{Action: "sign_in_rules", Result: "ok", Details: details})
 }
 
 func (b *People) keepRules(ctx context.Context, tenant string, rules SignInRules) error {
@@ -107,17 +107,17 @@ func (b *People) keepRules(ctx context.Context, tenant string, rules SignInRules
 		return err
 	}
 	in := matter.Input{Fields: map[string]any{"settings": string(text)}}
-	if _, err = b.Record(rulesID(tenant)); errors.Is(err, errs.ErrNotFound) {
-		_, err = b.CreateWith(ctx, b.BoxCallerFor(tenant), rulesID(tenant), kindSignIn, "", in, nil)
+	if _, err = b.Ledger.Record(rulesID(tenant)); errors.Is(err, errs.ErrNotFound) {
+		_, err = b.Matters.CreateWith(ctx, b.Ledger.SystemCaller(tenant), rulesID(tenant), kindSignIn, "", in, nil)
 	} else if err == nil {
-		_, err = b.Step(ctx, b.BoxCallerFor(tenant), rulesID(tenant), "change", "", in)
+		_, err = b.Matters.Step(ctx, b.Ledger.SystemCaller(tenant), rulesID(tenant), "change", "", in)
 	}
 	return err
 }
 
 // FoundRules notes, before the administrators exist, whether they need a second factor.
 func (b *People) FoundRules(secondFactor bool) error {
-	if !secondFactor && b.ID.Extra(extraFoundingRules) == "" {
+	if !secondFactor && b.Ledger.ID.Extra(extraFoundingRules) == "" {
 		return nil
 	}
 	var text []byte
@@ -127,33 +127,33 @@ func (b *People) FoundRules(secondFactor bool) error {
 			return err
 		}
 	}
-	return b.ID.SetExtra(map[string]string{extraFoundingRules: string(text)})
+	return b.Ledger.ID.SetExtra(map[string]string{extraFoundingRules: string(text)})
 }
 
 // storeFoundingRules moves the wizard's choice into the journal, from where a replacement box gets it too.
 // Rules that the tenant has already are kept.
 func (b *People) storeFoundingRules(ctx context.Context) error {
-	if b.ID.Extra(extraFoundingRules) == "" || b.SetupNeeded() || !b.Sits(b.Organisation()) {
+	if b.Ledger.ID.Extra(extraFoundingRules) == "" || b.Ledger.SetupNeeded() || !b.Ledger.HoldsSeat(b.Ledger.Organisation()) {
 		return nil
 	}
-	if _, _, known := b.Policy.Load().Kind(kindSignIn); !known {
+	if _, _, known := b.Ledger.Policy.Load().Kind(kindSignIn); !known {
 		return nil
 	}
 	b.factors.Lock()
 	defer b.factors.Unlock()
-	rules, err := b.rulesOf(b.Organisation())
+	rules, err := b.rulesOf(b.Ledger.Organisation())
 	if err == nil {
-		err = b.keepRules(ctx, b.Organisation(), rules)
+		err = b.keepRules(ctx, b.Ledger.Organisation(), rules)
 	}
 	if err != nil {
 		return err
 	}
-	return b.ID.SetExtra(map[string]string{extraFoundingRules: ""})
+	return b.Ledger.ID.SetExtra(map[string]string{extraFoundingRules: ""})
 }
 
 // aged reports whether a password must be changed. A clock that is in doubt ends none.
 func (b *People) aged(account *domain.Record, rules SignInRules) bool {
-	now, quality := b.Clock.Now()
+	now, quality := b.Ledger.Clock.Now()
 	if rules.PasswordDays == 0 || quality == envelope.TimeUnknown || quality == envelope.TimeSuspect {
 		return false
 	}

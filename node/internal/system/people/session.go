@@ -53,7 +53,7 @@ func (b *People) SignInWithCode(ctx context.Context, in api.Credentials, from Or
 // changed by whoever came in without it.
 func (b *People) begin(acc *policy.Account, name, way, factor string, from Origin) (*Session, error) {
 	s := &Session{User: acc.ID, Address: from.Address}
-	r, err := b.Record(acc.ID)
+	r, err := b.Ledger.Record(acc.ID)
 	if err != nil {
 		return nil, err
 	}
@@ -65,10 +65,10 @@ func (b *People) begin(acc *policy.Account, name, way, factor string, from Origi
 	if s.FactorDue, err = b.factorDue(acc, rules); err != nil {
 		return nil, err
 	}
-	if err := b.Sessions.Trust(s, name, from); err != nil {
+	if err := b.Views.Sessions.Trust(s, name, from); err != nil {
 		return nil, err
 	}
-	if err := b.Sessions.Open(s, sessionLife); err != nil {
+	if err := b.Views.Sessions.Open(s, sessionLife); err != nil {
 		return nil, err
 	}
 	entry := audit.Entry{Action: "sign_in", Result: "ok", Address: from.Address, Details: map[string]string{}}
@@ -78,7 +78,7 @@ func (b *People) begin(acc *policy.Account, name, way, factor string, from Origi
 	if factor != "" {
 		entry.Details["factor"] = factor
 	}
-	return s, b.NoteFor(s.User, entry)
+	return s, b.Ledger.AuditUser(s.User, entry)
 }
 
 func plainName(username string) string { return strings.ToLower(strings.TrimSpace(username)) }
@@ -92,7 +92,7 @@ func (b *People) identify(ctx context.Context, username, password string, from O
 
 func (b *People) identifyBy(ctx context.Context, username, password string, from Origin) (*policy.Account, string, error) {
 	username = plainName(username)
-	p := b.Policy.Load()
+	p := b.Ledger.Policy.Load()
 	acc := p.SignsIn(username)
 	if acc != nil && acc.Username == records.BreakGlassUser {
 		acc = nil // its codes open one door only, the one that rings
@@ -110,7 +110,7 @@ func (b *People) identifyBy(ctx context.Context, username, password string, from
 			failed.Details = map[string]string{"username": acc.Username}
 		}
 		_, tenant, _ := strings.Cut(username, "@")
-		return nil, "", errors.Join(cmp.Or(p.Elsewhere(tenant), err), b.Note(failed))
+		return nil, "", errors.Join(cmp.Or(p.Elsewhere(tenant), err), b.Ledger.AuditSystem(failed))
 	}
 	if err := b.mayEnter(p, acc); err != nil {
 		return nil, "", err
@@ -132,10 +132,10 @@ func (b *People) mayEnter(p *policy.Policy, acc *policy.Account) error {
 // Visit is an attempt by somebody from somewhere, as the guard counts it.
 func (b *People) Visit(username string, from Origin) Visit {
 	v := Visit{Name: username, From: from.Address, Address: from.Address}
-	if b.Sessions.Knows(username, from.Device) {
+	if b.Views.Sessions.Knows(username, from.Device) {
 		v.From, v.Device = "device\x00"+from.Device, true
 	}
-	v.Known = v.Device || b.Sessions.Knows(username, from.Address)
+	v.Known = v.Device || b.Views.Sessions.Knows(username, from.Address)
 	return v
 }
 
@@ -152,7 +152,7 @@ func (b *People) passwordFits(acc *policy.Account, password string) bool {
 
 // AccountSecret opens an account's password hash.
 func (b *People) AccountSecret(id envelope.RecordID) (string, error) {
-	r, err := b.Record(id)
+	r, err := b.Ledger.Record(id)
 	if err != nil {
 		return "", err
 	}
@@ -160,7 +160,7 @@ func (b *People) AccountSecret(id envelope.RecordID) (string, error) {
 	if !ok {
 		return "", nil
 	}
-	return b.Open(r, f)
+	return b.Ledger.Open(r, f)
 }
 
 // Session finds the session of a token and the caller it stands for, and
@@ -171,7 +171,7 @@ func (b *People) Session(token string) (*Session, policy.Caller, error) {
 		return nil, policy.Caller{}, err
 	}
 	if now := time.Now().UnixMilli(); now-s.Seen > time.Minute.Milliseconds() {
-		err = b.Sessions.Change(s, func(s *Session) { s.Seen = now })
+		err = b.Views.Sessions.Change(s, func(s *Session) { s.Seen = now })
 	}
 	return s, c, err
 }
@@ -184,14 +184,14 @@ func (b *People) StillSignedIn(token string) (policy.Caller, error) {
 }
 
 func (b *People) lookUp(token string) (*Session, policy.Caller, error) {
-	s, err := b.Sessions.Find(token)
+	s, err := b.Views.Sessions.Find(token)
 	if err != nil {
 		return nil, policy.Caller{}, err
 	}
-	p := b.Policy.Load()
+	p := b.Ledger.Policy.Load()
 	acc := p.Accounts[s.User]
 	if s.Ended(time.Now()) || acc == nil || !acc.Active() || !p.SignsInHere(acc) || b.keptOut(p, acc) {
-		return nil, policy.Caller{}, errors.Join(errs.ErrSession, b.Sessions.End(token))
+		return nil, policy.Caller{}, errors.Join(errs.ErrSession, b.Views.Sessions.End(token))
 	}
 	return s, policy.Caller{Subject: domain.Subject{User: acc.ID, Grants: acc.Grants}}, nil
 }
@@ -199,14 +199,14 @@ func (b *People) lookUp(token string) (*Session, policy.Caller, error) {
 // SignOut ends a session.
 func (b *People) SignOut(s *Session) error {
 	return errors.Join(
-		b.Sessions.End(s.Token),
-		b.NoteFor(s.User, audit.Entry{Action: "sign_out", Result: "ok", Address: s.Address}),
+		b.Views.Sessions.End(s.Token),
+		b.Ledger.AuditUser(s.User, audit.Entry{Action: "sign_out", Result: "ok", Address: s.Address}),
 	)
 }
 
 // ChangePassword replaces the caller's own password.
 func (b *People) ChangePassword(ctx context.Context, s *Session, c policy.Caller, old, new string) error {
-	p := b.Policy.Load()
+	p := b.Ledger.Policy.Load()
 	acc := p.Accounts[s.User]
 	if s.BreakGlass != "" {
 		return errs.ErrForbidden // its codes are on the emergency sheet
@@ -229,21 +229,21 @@ func (b *People) ChangePassword(ctx context.Context, s *Session, c policy.Caller
 		return err
 	}
 	return errors.Join(
-		b.Sessions.Change(s, func(s *Session) { s.MustChange = false }),
-		b.Sessions.EndOf(acc.ID, s.Token),
-		b.NoteFor(acc.ID, audit.Entry{Action: "change_password", Result: "ok"}),
+		b.Views.Sessions.Change(s, func(s *Session) { s.MustChange = false }),
+		b.Views.Sessions.EndOf(acc.ID, s.Token),
+		b.Ledger.AuditUser(acc.ID, audit.Entry{Action: "change_password", Result: "ok"}),
 	)
 }
 
 // SetPassword writes a new hash as the box; who asked stands in the audit.
 func (b *People) SetPassword(ctx context.Context, id envelope.RecordID, password string, mustChange bool) error {
-	r, err := b.Record(id)
+	r, err := b.Ledger.Record(id)
 	if err != nil {
 		return err
 	}
-	_, err = b.Step(
+	_, err = b.Matters.Step(
 		ctx,
-		b.BoxCallerFor(r.Custodian), // whose seat it may have for a while
+		b.Ledger.SystemCaller(r.Custodian), // whose seat it may have for a while
 		id,
 		"set_password",
 		"",
@@ -270,7 +270,7 @@ func (b *People) BreakGlass(ctx context.Context, code, name string, from Origin)
 		return nil, err
 	}
 	defer leave()
-	p := b.Policy.Load()
+	p := b.Ledger.Policy.Load()
 	acc := p.Accounts[p.Usernames[records.BreakGlassUser]]
 	if acc == nil || !acc.Active() {
 		return nil, errs.ErrCredentials
@@ -281,17 +281,18 @@ func (b *People) BreakGlass(ctx context.Context, code, name string, from Origin)
 	}
 	if !ok {
 		b.Guard.Fail(visit, time.Now())
-		return nil, errors.Join(errs.ErrCredentials, b.Note(audit.Entry{Action: "break_glass", Result: "failed", Address: from.Address}))
+		return nil,
+			errors.Join(errs.ErrCredentials, b.Ledger.AuditSystem(audit.Entry{Action: "break_glass", Result: "failed", Address: from.Address}))
 	}
-	if err := b.Raise(ctx, matter.Alarm{Reason: "break_glass", Level: 1, Round: time.Now().UnixMilli()}); err != nil {
+	if err := b.Matters.RaiseAlarm(ctx, matter.Alarm{Reason: "break_glass", Level: 1, Round: time.Now().UnixMilli()}); err != nil {
 		return nil, err
 	}
 	b.Guard.clear(visit)
 	s := &Session{User: acc.ID, Address: from.Address, BreakGlass: name}
-	if err := b.Sessions.Open(s, BreakGlassLife); err != nil {
+	if err := b.Views.Sessions.Open(s, BreakGlassLife); err != nil {
 		return nil, err
 	}
-	return s, b.NoteFor(
+	return s, b.Ledger.AuditUser(
 		acc.ID,
 		audit.Entry{Action: "break_glass", Result: "ok", Address: from.Address, Details: map[string]string{"name": name}},
 	)

@@ -40,12 +40,12 @@ type sheet struct {
 
 func (b *People) prepareSheet() {
 	b.sheet.facts = facts.New(b.Ledger, "emergency_sheet", nil)
-	b.Added.Jobs.Add(jobs.Job{Name: "sheet.follow", Every: 5 * time.Second, Run: b.followSheet})
-	b.ViewHooks.Revivable = append(b.ViewHooks.Revivable, view.Revivable{ID: "codes", List: b.revivedCodes, Revoke: b.revokeCodes})
+	b.Ledger.Added.Jobs.Add(jobs.Job{Name: "sheet.follow", Every: 5 * time.Second, Run: b.followSheet})
+	b.Views.ViewHooks.Revivable = append(b.Views.ViewHooks.Revivable, view.Revivable{ID: "codes", List: b.revivedCodes, Revoke: b.revokeCodes})
 }
 
 func (b *People) emergencyAccount() *policy.Account {
-	p := b.Policy.Load()
+	p := b.Ledger.Policy.Load()
 	return p.Accounts[p.Usernames[records.BreakGlassUser]]
 }
 
@@ -64,7 +64,7 @@ func (b *People) unusedCodes() ([]string, error) {
 	if err != nil || stored == "" || stored == noCodes {
 		return nil, err
 	}
-	rows, err := b.sheet.facts.Scan(b.Organisation(), prefixEndedCodes)
+	rows, err := b.sheet.facts.Scan(b.Ledger.Organisation(), prefixEndedCodes)
 	if err != nil {
 		return nil, err
 	}
@@ -85,7 +85,7 @@ func (b *People) replaceCodes(ctx context.Context, before, next []string) error 
 	if len(next) > 0 {
 		password = strings.Join(next, "\n")
 	}
-	if _, err := b.Step(ctx, b.BoxCaller(), b.Policy.Load().Usernames[records.BreakGlassUser], "set_password", "",
+	if _, err := b.Matters.Step(ctx, b.Ledger.OwnCaller(), b.Ledger.Policy.Load().Usernames[records.BreakGlassUser], "set_password", "",
 		matter.Input{Fields: map[string]any{records.FieldPassword: password}}); err != nil {
 		return err
 	}
@@ -98,7 +98,7 @@ func (b *People) replaceCodes(ctx context.Context, before, next []string) error 
 	if len(ended) == 0 {
 		return nil
 	}
-	return b.sheet.facts.Put(ctx, b.Organisation(), prefixEndedCodes+digestOf(strings.Join(ended, "")), ended)
+	return b.sheet.facts.Put(ctx, b.Ledger.Organisation(), prefixEndedCodes+digestOf(strings.Join(ended, "")), ended)
 }
 
 // spendCode ends a code, and reports whether it was among the unused ones.
@@ -123,12 +123,12 @@ func (b *People) ReplaceSheet(ctx context.Context, hashes []string, recipient st
 	if err := b.replaceCodes(ctx, before, hashes); err != nil {
 		return err
 	}
-	if old := b.ID.Recipient(); old != "" {
-		if err := b.sheet.facts.Put(ctx, b.Organisation(), prefixSuccessor+old, recipient); err != nil {
+	if old := b.Ledger.ID.Recipient(); old != "" {
+		if err := b.sheet.facts.Put(ctx, b.Ledger.Organisation(), prefixSuccessor+old, recipient); err != nil {
 			return err
 		}
 	}
-	return b.ID.SetRecipient(recipient)
+	return b.Ledger.ID.SetRecipient(recipient)
 }
 
 // followSheet keeps a restored box from sealing its backups to a sheet that was replaced.
@@ -137,14 +137,14 @@ func (b *People) followSheet(context.Context) error {
 	defer b.sheet.replacing.Unlock()
 	for {
 		var next string
-		replaced, err := b.sheet.facts.Get(b.Organisation(), prefixSuccessor+b.ID.Recipient(), &next)
+		replaced, err := b.sheet.facts.Get(b.Ledger.Organisation(), prefixSuccessor+b.Ledger.ID.Recipient(), &next)
 		if err != nil || !replaced {
 			return err
 		}
-		if err := b.ID.SetRecipient(next); err != nil {
+		if err := b.Ledger.ID.SetRecipient(next); err != nil {
 			return err
 		}
-		if err := b.Note(audit.Entry{Action: "new_sheet", Result: "ok"}); err != nil {
+		if err := b.Ledger.AuditSystem(audit.Entry{Action: "new_sheet", Result: "ok"}); err != nil {
 			return err
 		}
 	}
@@ -152,12 +152,12 @@ func (b *People) followSheet(context.Context) error {
 
 // revivedCodes lists the codes of the backup's sheet as one item, while any of them works.
 func (b *People) revivedCodes(int64) ([]view.Access, error) {
-	r, _ := b.RestorationOf()
+	r, _ := b.Ledger.RestorationOf()
 	hashes, err := b.unusedCodes()
-	if err != nil || len(hashes) == 0 || b.ID.Recipient() != r.Recipient || !b.emergencyAccount().Active() {
+	if err != nil || len(hashes) == 0 || b.Ledger.ID.Recipient() != r.Recipient || !b.emergencyAccount().Active() {
 		return nil, err
 	}
-	return []view.Access{b.AccessOf(b.emergencyAccount())}, nil
+	return []view.Access{b.Views.AccessOf(b.emergencyAccount())}, nil
 }
 
 func (b *People) revokeCodes(ctx context.Context, _ policy.Caller, _ string) error {

@@ -37,7 +37,7 @@ func (b *People) vouchedFor(ctx context.Context, acc *policy.Account, name strin
 		return nil, err
 	}
 	ticket := rand.Text()
-	if err := b.KV.Put(bucketVouched, passwords.SessionKey(ticket), []byte(acc.ID.String()), time.Now().Add(vouchedLife)); err != nil {
+	if err := b.Ledger.KV.Put(bucketVouched, passwords.SessionKey(ticket), []byte(acc.ID.String()), time.Now().Add(vouchedLife)); err != nil {
 		return nil, err
 	}
 	return nil, awaitsCode{ticket}
@@ -45,12 +45,12 @@ func (b *People) vouchedFor(ctx context.Context, acc *policy.Account, name strin
 
 // FinishByProvider takes the code of somebody whom SignInByProvider refused with an error that has a method Ticket.
 func (b *People) FinishByProvider(ctx context.Context, ticket, code string, from Origin) (*Session, error) {
-	text, _, err := b.KV.Get(bucketVouched, passwords.SessionKey(ticket))
+	text, _, err := b.Ledger.KV.Get(bucketVouched, passwords.SessionKey(ticket))
 	if err != nil {
 		return nil, err
 	}
 	id, err := envelope.ParseRecordID(string(text))
-	p := b.Policy.Load()
+	p := b.Ledger.Policy.Load()
 	acc := p.Accounts[id]
 	if err != nil || !b.vouchable(acc) {
 		return nil, errTicket
@@ -60,7 +60,7 @@ func (b *People) FinishByProvider(ctx context.Context, ticket, code string, from
 	}
 	by, err := b.secondStep(ctx, acc, code, from)
 	if err == nil {
-		err = b.KV.Delete(bucketVouched, passwords.SessionKey(ticket))
+		err = b.Ledger.KV.Delete(bucketVouched, passwords.SessionKey(ticket))
 	}
 	if err != nil {
 		return nil, err

@@ -64,7 +64,7 @@ type SignInWays struct {
 
 func (b *People) wayRoutes() []route.Route {
 	security := route.Right{Permission: "accounts", Who: []string{domain.RoleSecurityAdmin}}
-	ways := &route.State{Version: func(*route.Call) (string, error) { return b.VersionOf(b.waysID()) }}
+	ways := &route.State{Version: func(*route.Call) (string, error) { return b.Lookup.VersionOf(b.waysID()) }}
 	return []route.Route{
 		route.New(route.Route{Right: security, Method: route.Get, Path: "/sign-in", ID: "getSignInWays",
 			State: ways, Summary: "The OpenID provider and the directory by which people may sign in"}, b.showWays),
@@ -76,22 +76,22 @@ func (b *People) wayRoutes() []route.Route {
 }
 
 func (b *People) waysID() envelope.RecordID {
-	sum := sha256.Sum256([]byte("fengqiao/sign-in/1\x00" + b.Organisation()))
+	sum := sha256.Sum256([]byte("fengqiao/sign-in/1\x00" + b.Ledger.Organisation()))
 	return envelope.RecordID(sum[:16])
 }
 
 func (b *People) ownWays() (w SignInWays, err error) {
-	if b.IsTrial() {
+	if b.Ledger.IsTrial() {
 		return w, nil
 	}
-	r, err := b.Record(b.waysID())
+	r, err := b.Ledger.Record(b.waysID())
 	if errors.Is(err, errs.ErrNotFound) {
 		return w, nil
 	}
 	if err != nil {
 		return w, err
 	}
-	values, err := b.PlainValues(r, "settings")
+	values, err := b.Lookup.PlainValues(r, "settings")
 	return w, errors.Join(err, json.Unmarshal([]byte(cmp.Or(records.Text(values["settings"]), "{}")), &w))
 }
 
@@ -104,8 +104,8 @@ func (b *People) showWays(*route.Call, route.None) (SignInWays, error) {
 // prepareWays tidies and checks what an administrator sent. A secret that was left empty is kept, but only for the
 // server that it was given for.
 func (b *People) prepareWays(c *route.Call, in *SignInWays) error {
-	p := b.Policy.Load()
-	if p.HomeOf(c.Caller, b.Organisation()) != b.Organisation() {
+	p := b.Ledger.Policy.Load()
+	if p.HomeOf(c.Caller, b.Ledger.Organisation()) != b.Ledger.Organisation() {
 		return errs.ErrForbidden // a guest's
 	}
 	in.tidy()
@@ -113,7 +113,7 @@ func (b *People) prepareWays(c *route.Call, in *SignInWays) error {
 	if in.Base != "" { // A box of level 2 that stands in would bind with the empty Entry, which some servers accept with any password.
 		waits = cmp.Or(waits, p.NeedLevel(domain.LevelFacts))
 	}
-	if err := cmp.Or(waits, b.Dialer().Refusal()); err != nil {
+	if err := cmp.Or(waits, b.Ledger.Dialer().Refusal()); err != nil {
 		return err
 	}
 	was, err := b.ownWays()
@@ -147,19 +147,19 @@ func (w *SignInWays) tidy() {
 func (b *People) putWays(c *route.Call, in SignInWays) (SignInWays, error) {
 	err := b.prepareWays(c, &in)
 	if err == nil {
-		err = in.try(c.Context, b.Dialer())
+		err = in.try(c.Context, b.Ledger.Dialer())
 	}
 	if err == nil {
 		err = b.keepWays(c.Context, in)
 	}
 	if err == nil {
-		err = b.countySignIn.Saved(c.Context, b.Organisation())
+		err = b.countySignIn.Saved(c.Context, b.Ledger.Organisation())
 	}
 	if err != nil {
 		return SignInWays{}, err
 	}
 	in.ClientSecret, in.ReaderPassword = "", ""
-	return in, b.NoteFor(c.Caller.User, audit.Entry{Action: "sign_in_ways", Result: "ok", Address: c.Address(),
+	return in, b.Ledger.AuditUser(c.Caller.User, audit.Entry{Action: "sign_in_ways", Result: "ok", Address: c.Address(),
 		Details: map[string]string{"issuer": in.Issuer, "directory": in.Directory}})
 }
 
@@ -173,10 +173,10 @@ func (b *People) keepWays(ctx context.Context, w SignInWays) error {
 	if w.Issuer == "" && w.Directory == "" {
 		step = "end"
 	}
-	if _, err = b.Record(b.waysID()); errors.Is(err, errs.ErrNotFound) {
-		_, err = b.CreateWith(ctx, b.BoxCaller(), b.waysID(), kindSignIn, "", in, nil)
+	if _, err = b.Ledger.Record(b.waysID()); errors.Is(err, errs.ErrNotFound) {
+		_, err = b.Matters.CreateWith(ctx, b.Ledger.OwnCaller(), b.waysID(), kindSignIn, "", in, nil)
 	} else if err == nil {
-		_, err = b.Step(ctx, b.BoxCaller(), b.waysID(), step, "", in)
+		_, err = b.Matters.Step(ctx, b.Ledger.OwnCaller(), b.waysID(), step, "", in)
 	}
 	return err
 }
@@ -227,6 +227,6 @@ func (w *SignInWays) try(ctx context.Context, d dial.Dialer) error {
 // vouchable: administrators and the emergency account have their own passwords alone, so that
 // whoever runs another server does not run the box.
 func (b *People) vouchable(acc *policy.Account) bool {
-	return acc != nil && acc.Tenant == b.Organisation() && acc.Username != records.BreakGlassUser &&
+	return acc != nil && acc.Tenant == b.Ledger.Organisation() && acc.Username != records.BreakGlassUser &&
 		!slices.ContainsFunc(domain.AdminRoles(), func(role string) bool { return policy.HasRole(acc.Grants, role) })
 }

@@ -123,10 +123,10 @@ const (
 )
 
 // Connect gives the service its index.
-func (b *Search) Connect(f Finder) { b.Finder, b.WordsOf = f, f.Words }
+func (b *Search) Connect(f Finder) { b.Finder, b.Views.WordsOf = f, f.Words }
 
 // IndexDir is where the index lives.
-func (b *Search) IndexDir() string { return filepath.Join(b.Opts.Dir, "index") }
+func (b *Search) IndexDir() string { return filepath.Join(b.Ledger.Opts.Dir, "index") }
 
 // RebuildIndex has the index thrown away and filled again from the store.
 func (b *Search) RebuildIndex(c policy.Caller) error {
@@ -134,7 +134,7 @@ func (b *Search) RebuildIndex(c policy.Caller) error {
 		return errs.ErrBehind
 	}
 	b.Finder.Rebuild()
-	return b.NoteFor(c.User, audit.Entry{Action: "index_rebuild", Result: "ok"})
+	return b.Ledger.AuditUser(c.User, audit.Entry{Action: "index_rebuild", Result: "ok"})
 }
 
 // IndexStatus says how current the index is.
@@ -152,7 +152,7 @@ func (b *Search) CheckIndex(ctx context.Context) error {
 	}
 	err := b.Finder.Check(ctx)
 	if err != nil && ctx.Err() == nil {
-		b.Log.Warn("search index", "err", err)
+		b.Ledger.Log.Warn("search index", "err", err)
 		return errs.ErrIndex
 	}
 	return err
@@ -172,7 +172,7 @@ func (b *Search) Search(ctx context.Context, c policy.Caller, q SearchQuery) (ap
 		out.Instead, err = s.instead(ctx)
 	}
 	if err == nil && len(s.words) > 0 {
-		out.FilesWaiting, out.FilesUnread, err = b.ViewHooks.UnreadFiles(c)
+		out.FilesWaiting, out.FilesUnread, err = b.Views.ViewHooks.UnreadFiles(c)
 	}
 	out.Also = s.also
 	status := b.Finder.Status()
@@ -311,7 +311,7 @@ func (s *searching) failed(ctx context.Context, err error) error {
 		wrong.Add("q", "too_broad", "搜索范围太大，没有在时限内完成，请加词或加筛选条件", "This search was too broad to finish in time. Add words or filters.")
 		return &wrong
 	}
-	s.Box.Log.Warn("search index", "err", err)
+	s.Box.Ledger.Log.Warn("search index", "err", err)
 	return errs.ErrIndex
 }
 
@@ -320,10 +320,10 @@ func (s *searching) failed(ctx context.Context, err error) error {
 // left out; when these are too many, current is false and nothing may be
 // counted that was not judged.
 func (s *searching) awaitIndex(ctx context.Context, out *api.SearchResult) (except []string, current bool, err error) {
-	if err := s.Box.Settled(ctx); err != nil {
+	if err := s.Box.Ledger.Sync(ctx); err != nil {
 		return nil, false, err
 	}
-	if out.Head, err = s.Box.Store.Head(); err != nil {
+	if out.Head, err = s.Box.Ledger.Store.Head(); err != nil {
 		return nil, false, err
 	}
 	return s.Box.pending(ctx, out.Head)
@@ -336,7 +336,7 @@ func (b *Search) pending(ctx context.Context, head uint64) (ids []string, few bo
 	if b.Finder.WaitFor(wait, head) {
 		return nil, true, nil
 	}
-	changes, err := b.Store.Changes(b.Finder.Status().IndexedTo, MaxPending+1)
+	changes, err := b.Ledger.Store.Changes(b.Finder.Status().IndexedTo, MaxPending+1)
 	if err != nil || len(changes) > MaxPending {
 		return nil, false, err
 	}
@@ -367,7 +367,7 @@ const minPhone = 7
 
 // numberHash is "" before set-up.
 func (b *Search) numberHash(n string) string {
-	org, ok := b.ID.Keys(b.Organisation())
+	org, ok := b.Ledger.ID.Keys(b.Ledger.Organisation())
 	if !ok {
 		return ""
 	}

@@ -34,7 +34,7 @@ func (b *Search) tellFirst(c policy.Caller, d *matter.Draft, r *domain.Record) (
 	if err != nil || len(numbers) == 0 {
 		return nil, err
 	}
-	if err := b.Listed(); err != nil {
+	if err := b.Ledger.Refresh(); err != nil {
 		return nil, err
 	}
 	earlier, err := b.viewer(c).samePersons(d.Def, numbers, d.Record.String())
@@ -54,7 +54,7 @@ func (b *Search) registers(c policy.Caller, def *domain.Definition) bool {
 func (b *Search) numbers(d *matter.Draft, r *domain.Record) (map[string]any, error) {
 	out := map[string]any{}
 	if r != nil {
-		known, err := b.PlainValues(r, records.PathsOf(r, d.Def.Search.Hashes)...)
+		known, err := b.Lookup.PlainValues(r, records.PathsOf(r, d.Def.Search.Hashes)...)
 		if err != nil {
 			return nil, err
 		}

@@ -9,7 +9,7 @@ func (b *Search) indexCheck() []health.Check {
 	if b.Finder == nil {
 		return nil
 	}
-	head, _ := b.Store.Head()
+	head, _ := b.Ledger.Store.Head()
 	return []health.Check{b.Finder.Status().check(head)}
 }
 

@@ -38,30 +38,30 @@ type SearchText struct {
 
 // Generation, Head, and the two functions below let the index follow the
 // store.
-func (b *Search) Generation() (string, error) { return b.Store.Generation() }
+func (b *Search) Generation() (string, error) { return b.Ledger.Store.Generation() }
 
 // SearchTotal is about how many changes the store lists.
-func (b *Search) SearchTotal() (int64, error) { return b.Store.Records() }
+func (b *Search) SearchTotal() (int64, error) { return b.Ledger.Store.Records() }
 
 // SearchChanges lists what changed after n for the index: at most limit,
 // fewer once the texts are more than size bytes.
 func (b *Search) SearchChanges(ctx context.Context, after uint64, limit, size int) ([]SearchText, uint64, error) {
-	changes, err := b.Store.Changes(after, limit)
+	changes, err := b.Ledger.Store.Changes(after, limit)
 	if err != nil {
 		return nil, after, err
 	}
 	var out []SearchText
 	for _, c := range changes {
-		r, err := b.StoredRecord(c.Record)
+		r, err := b.Ledger.StoredRecord(c.Record)
 		if err == nil {
-			r, err = b.Protect(r)
+			r, err = b.Ledger.Protect(r)
 		}
 		if err != nil {
 			return nil, after, err
 		}
 		changed := []*domain.Record{r}
 		if r.Erased { // The others hide what was copied from it, and must do so before the index is purged.
-			relatives, err := b.Relatives(r)
+			relatives, err := b.Ledger.Relatives(r)
 			if err != nil {
 				return nil, after, err
 			}
@@ -100,11 +100,11 @@ func (v *viewer) searchText(r *domain.Record) (SearchText, error) {
 	if !ok || !Searchable(def) && !(isDigest(def) && domain.IsShared(def, r)) || r.Erased {
 		return out, nil
 	}
-	if counts, err := v.Box.Imported(r); err != nil || !counts {
+	if counts, err := v.Box.Ledger.InEffect(r); err != nil || !counts {
 		return out, err
 	}
 	out = SearchText{ID: out.ID, Values: indexedValues(def, r), At: r.CreatedAt, Scope: domain.ScopeTerms(def, r)}
-	out.Scope = append(out.Scope, records.ArchiveTerms(def, r, v.Box.Organisation())...)
+	out.Scope = append(out.Scope, records.ArchiveTerms(def, r, v.Box.Ledger.Organisation())...)
 	if isDigest(def) {
 		out.Scope = []string{records.DigestTerm(r.Custodian)}
 	}
@@ -114,7 +114,7 @@ func (v *viewer) searchText(r *domain.Record) (SearchText, error) {
 		}
 	}
 	sight := domain.SightTeam
-	if !v.Box.MayUnseal(r) {
+	if !v.Box.Views.MayUnseal(r) {
 		sight = domain.SightSummary
 	}
 	passages, numbers, err := v.read(def, r, sight)

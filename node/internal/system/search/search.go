@@ -2,27 +2,32 @@
 package search
 
 import (
+	"github.com/fengqiao/fengqiao/node/internal/core/ledger"
+	"github.com/fengqiao/fengqiao/node/internal/core/lookup"
 	"github.com/fengqiao/fengqiao/node/internal/core/matter"
 	"github.com/fengqiao/fengqiao/node/internal/core/view"
 )
 
 // Search is what asks the index.
 type Search struct {
-	*view.Views
+	Ledger  *ledger.Ledger
+	Lookup  *lookup.Lookup
+	Matters *matter.Matters
+	Views   *view.Views
 
 	Finder Finder
 }
 
 // New stands on the layer below, and adds its work there.
-func New(below *view.Views) *Search {
-	b := &Search{Views: below}
+func New(core *view.Views) *Search {
+	b := &Search{Ledger: core.Ledger, Lookup: core.Lookup, Matters: core.Matters, Views: core}
 	b.prepare()
 	return b
 }
 
 func (b *Search) prepare() {
-	b.Added.Health = append(b.Added.Health, b.indexCheck)
-	b.StepHooks.Steps = append(b.StepHooks.Steps, matter.StepHook{Companions: b.tellFirst})
-	b.Routes = append(b.Routes, b.routes()...)
-	b.ViewHooks.Searchable = Searchable
+	b.Ledger.Added.Health = append(b.Ledger.Added.Health, b.indexCheck)
+	b.Matters.StepHooks.Steps = append(b.Matters.StepHooks.Steps, matter.StepHook{Companions: b.tellFirst})
+	b.Views.Routes = append(b.Views.Routes, b.routes()...)
+	b.Views.ViewHooks.Searchable = Searchable
 }

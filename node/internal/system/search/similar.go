@@ -57,7 +57,7 @@ func (b *Search) Similar(ctx context.Context, c policy.Caller, kind string, fiel
 	if out.Protect, err = v.Protect(def, fields); err != nil {
 		return out, err
 	}
-	if err := b.Listed(); err != nil {
+	if err := b.Ledger.Refresh(); err != nil {
 		return out, err
 	}
 	earlier, err := v.samePersons(def, fields, self)
@@ -142,7 +142,7 @@ func (v *viewer) usualType(ctx context.Context, def *domain.Definition, text, se
 // compare and merge.
 func (b *Search) Duplicates(ctx context.Context, c policy.Caller, id envelope.RecordID) (api.DuplicateList, error) {
 	out := api.DuplicateList{Items: []api.Duplicate{}}
-	if err := b.Listed(); err != nil {
+	if err := b.Ledger.Refresh(); err != nil {
 		return out, err
 	}
 	v := b.viewer(c)
@@ -151,7 +151,8 @@ func (b *Search) Duplicates(ctx context.Context, c policy.Caller, id envelope.Re
 	if err != nil || f.Sight < domain.SightText || r.Merged() || r.State == domain.StateConverted {
 		return out, err
 	}
-	fields, err := b.PlainValues(r, slices.Concat([]string{domain.FieldVillage}, def.Search.Text, records.PathsOf(r, def.Search.Hashes))...)
+	fields, err := b.Lookup.PlainValues(r,
+		slices.Concat([]string{domain.FieldVillage}, def.Search.Text, records.PathsOf(r, def.Search.Hashes))...)
 	if err != nil {
 		return out, err
 	}
@@ -188,12 +189,12 @@ func (v *viewer) samePersons(def *domain.Definition, fields map[string]any, self
 	seen := map[envelope.RecordID]bool{}
 	for _, number := range numbersIn(def, fields) {
 		for after, more := []byte(nil), true; more && len(out) < ledger.MaxPage; { // those that are hidden take nobody's place
-			hits, err := v.Box.Store.Scan(records.KeyOf("p", v.Box.numberHash(number)), after, true, ledger.MaxPage)
+			hits, err := v.Box.Ledger.Store.Scan(records.KeyOf("p", v.Box.numberHash(number)), after, true, ledger.MaxPage)
 			if err != nil {
 				return nil, err
 			}
 			for _, h := range hits {
-				f, ok, err := v.Box.Find(v.Caller, view.Query{}, h.ID)
+				f, ok, err := v.Box.Views.Find(v.Caller, view.Query{}, h.ID)
 				if err != nil {
 					return nil, err
 				}
@@ -245,7 +246,7 @@ func (v *viewer) alike(
 	}
 	s.named = s.told.Alike(s.told).Named
 	if id, notID := envelope.ParseRecordID(self); notID == nil {
-		if s.record, _, err = v.Box.Visible(v.Policy, v.Caller.Subject, id); err != nil && !errors.Is(err, errs.ErrNotFound) {
+		if s.record, _, err = v.Box.Lookup.Visible(v.Policy, v.Caller.Subject, id); err != nil && !errors.Is(err, errs.ErrNotFound) {
 			return out, err
 		}
 	}
@@ -326,7 +327,7 @@ func (v *viewer) candidates(ctx context.Context, s sought) (map[envelope.RecordI
 		return out, err
 	}
 	for _, list := range [][]byte{records.KeyOf("v", s.village, s.kind), records.KeyOf("ko", s.kind)} {
-		hits, err := v.Box.Store.Scan(list, nil, true, newestHits)
+		hits, err := v.Box.Ledger.Store.Scan(list, nil, true, newestHits)
 		if err != nil {
 			return out, err
 		}
@@ -361,8 +362,8 @@ func (v *viewer) neighbours(ctx context.Context, s sought) ([]string, error) {
 // a commit and for the index. If they are many it does wait, and returns some of those that are still lacking then.
 func (b *Search) unindexed(ctx context.Context) (changed []*domain.Record, err error) {
 	lacking := func() ([]envelope.RecordID, error) {
-		ids := b.Flow.Overlay.Uncommitted(newestHits) // A record enters the change feed before it leaves the overlay.
-		changes, err := b.Store.Changes(b.Finder.Status().IndexedTo, newestHits)
+		ids := b.Ledger.Flow.Overlay.Uncommitted(newestHits) // A record enters the change feed before it leaves the overlay.
+		changes, err := b.Ledger.Store.Changes(b.Finder.Status().IndexedTo, newestHits)
 		for _, c := range changes {
 			ids = append(ids, c.Record)
 		}
@@ -375,7 +376,7 @@ func (b *Search) unindexed(ctx context.Context) (changed []*domain.Record, err e
 		}
 	}
 	for _, id := range ids {
-		if r, err := b.Record(id); err == nil {
+		if r, err := b.Ledger.Record(id); err == nil {
 			changed = append(changed, r)
 		} else if !errors.Is(err, errs.ErrNotFound) {
 			return nil, err
@@ -386,10 +387,10 @@ func (b *Search) unindexed(ctx context.Context) (changed []*domain.Record, err e
 
 // awaitIndex gives the index a moment to take in everything that was acknowledged.
 func (b *Search) awaitIndex(ctx context.Context) error {
-	if err := b.Settled(ctx); err != nil {
+	if err := b.Ledger.Sync(ctx); err != nil {
 		return err
 	}
-	head, err := b.Store.Head()
+	head, err := b.Ledger.Store.Head()
 	if err == nil {
 		_, _, err = b.pending(ctx, head)
 	}

@@ -39,7 +39,7 @@ func (v *viewer) hiddenTwins(def *domain.Definition, fields map[string]any, s so
 	}
 	seen := map[envelope.RecordID]bool{}
 	for _, number := range slices.Sorted(slices.Values(numbersIn(def, fields))) {
-		hits, err := v.Box.Store.Scan(records.KeyOf("p", v.Box.numberHash(number)), nil, true, newestHits)
+		hits, err := v.Box.Ledger.Store.Scan(records.KeyOf("p", v.Box.numberHash(number)), nil, true, newestHits)
 		if err != nil {
 			return nil, err
 		}
@@ -61,12 +61,12 @@ func (v *viewer) hiddenTwins(def *domain.Definition, fields map[string]any, s so
 }
 
 func (v *viewer) hiddenTwin(id envelope.RecordID, s sought) (*api.Duplicate, error) {
-	r, err := v.Box.Record(id)
+	r, err := v.Box.Ledger.Record(id)
 	if err != nil || !v.isHiddenTwin(r) || ledger.CameUp(r) < v.Now-alikeSince.Milliseconds() ||
 		s.record != nil && records.MadeTogether(s.record, r) {
 		return nil, err
 	}
-	if counts, err := v.Box.Imported(r); err != nil || !counts {
+	if counts, err := v.Box.Ledger.InEffect(r); err != nil || !counts {
 		return nil, err
 	}
 	def, _ := v.Policy.Definition(r.Definition)

@@ -11,4 +11,4 @@ type viewer struct {
 	Box *Search
 }
 
-func (b *Search) viewer(c policy.Caller) *viewer { return &viewer{b.Views.Viewer(c), b} }
+func (b *Search) viewer(c policy.Caller) *viewer { return &viewer{b.Views.For(c), b} }

@@ -58,7 +58,7 @@ func (s *wordSearch) Explain(ctx context.Context, listed []string, keep func(loo
 			return out, err
 		}
 	}
-	if out.FilesWaiting, out.FilesUnread, err = s.Box.ViewHooks.UnreadFiles(s.Caller); err != nil {
+	if out.FilesWaiting, out.FilesUnread, err = s.Box.Views.ViewHooks.UnreadFiles(s.Caller); err != nil {
 		return out, err
 	}
 	out.Near, err = s.near(ctx, listed, keep)

@@ -13,13 +13,13 @@ import (
 // only when the box would not start again. They name no path, because anybody may read them.
 func (b *Upkeep) atRestLines() []health.Check {
 	key := health.Check{Name: "storage_key", OK: true, Text: b.keyText()}
-	if b.ID.CheckKey() != nil {
+	if b.Ledger.ID.CheckKey() != nil {
 		key.OK = false
 		key.Text = health.Say("现在读不到，本机重启后将无法启动。请插回存放密钥的 U 盘，或请技术员趁本机还在运行时执行 fengqiao key move",
 			"It cannot be read now, so the box would not start again. Plug its drive back in, "+
 				"or have a technician run \"fengqiao key move\" while the box still runs")
 	}
-	return []health.Check{{Name: "disk_encryption", OK: true, Text: encryptionTexts[diskspace.EncryptionBelow(b.Opts.Dir)]}, key}
+	return []health.Check{{Name: "disk_encryption", OK: true, Text: encryptionTexts[diskspace.EncryptionBelow(b.Ledger.Opts.Dir)]}, key}
 }
 
 var encryptionTexts = map[diskspace.Encryption]domain.Text{
@@ -29,7 +29,7 @@ var encryptionTexts = map[diskspace.Encryption]domain.Text{
 }
 
 func (b *Upkeep) keyText() domain.Text {
-	place := b.ID.Place()
+	place := b.Ledger.ID.Place()
 	switch place.Kind {
 	case "":
 		return domain.Text{ZH: "在数据目录里，复制了目录就能读出全部内容", EN: "in the data directory, so a copy of it reveals everything"}
@@ -39,7 +39,7 @@ func (b *Upkeep) keyText() domain.Text {
 		return domain.Text{ZH: "在数据目录之外，但仍在系统盘上（systemd 凭据，没有用 TPM）",
 			EN: "outside the data directory, but on the system's disk (a systemd credential without a TPM)"}
 	}
-	data, errData := os.Stat(b.Opts.Dir)
+	data, errData := os.Stat(b.Ledger.Opts.Dir)
 	key, errKey := os.Stat(place.Path)
 	if errData == nil && errKey == nil && device(data) == device(key) {
 		return domain.Text{ZH: "在数据目录之外，但与数据在同一块盘上", EN: "outside the data directory, but on the same disk"}

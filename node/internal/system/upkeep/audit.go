@@ -88,7 +88,7 @@ func (b *Upkeep) selectAudit(c *route.Call, q AuditQuery) (log *audit.Log, f aud
 	if log, err = b.auditOf(q.Box); err != nil || len(words) == 0 {
 		return log, f, err
 	}
-	terms := b.SearchTerms(words)
+	terms := b.Views.SearchTerms(words)
 	if q.Box != "" {
 		return nil, f, errs.Wrong("sought", "own_box_only", "检索过的姓名和号码只能在该单位自己的机器上查",
 			"Only the township's own box can tell who searched for a name or number.")
@@ -97,7 +97,7 @@ func (b *Upkeep) selectAudit(c *route.Call, q AuditQuery) (log *audit.Log, f aud
 		return nil, f, errs.Wrong("sought", "one_word", "一次只能查一个姓名或号码", "Enter one name or number at a time.")
 	}
 	f.Term = terms[0]
-	return log, f, view.NoteAuditSearch(b.Viewer(c.Caller), words)
+	return log, f, view.NoteAuditSearch(b.Views.For(c.Caller), words)
 }
 
 func (b *Upkeep) searchAudit(c *route.Call, q AuditQuery) (api.AuditPage, error) {
@@ -105,18 +105,18 @@ func (b *Upkeep) searchAudit(c *route.Call, q AuditQuery) (api.AuditPage, error)
 	if err != nil {
 		return api.AuditPage{}, err
 	}
-	return readLog(b.Viewer(c.Caller), log, f, q.Cursor, AuditWindow)
+	return readLog(b.Views.For(c.Caller), log, f, q.Cursor, AuditWindow)
 }
 
 func (b *Upkeep) auditPeople(c *route.Call, _ route.None) (AuditPeople, error) {
-	p, out := b.Policy.Load(), AuditPeople{Items: []AuditPerson{}}
-	tenants := p.SeatsOf(b.ID.Origin(), b.Organisation())
+	p, out := b.Ledger.Policy.Load(), AuditPeople{Items: []AuditPerson{}}
+	tenants := p.SeatsOf(b.Ledger.ID.Origin(), b.Ledger.Organisation())
 	if box := c.Query("box"); box != "" {
 		tenants = []string{organisationOfCopy(box)}
 	}
 	for _, tenant := range tenants {
 		for _, id := range p.People(tenant) {
-			out.Items = append(out.Items, AuditPerson{ID: id.String(), Name: b.StaffName(id), Username: p.Accounts[id].Username})
+			out.Items = append(out.Items, AuditPerson{ID: id.String(), Name: b.Lookup.StaffName(id), Username: p.Accounts[id].Username})
 		}
 	}
 	return out, nil
@@ -125,7 +125,7 @@ func (b *Upkeep) auditPeople(c *route.Call, _ route.None) (AuditPeople, error) {
 // ReadAudit returns the matching entries before the cursor, newest first. It looks through at most window entries,
 // so a page can be short or empty and still have a next one.
 func ReadAudit(v *view.Viewer, f audit.Filter, cursor string, window uint64) (api.AuditPage, error) {
-	return readLog(v, v.Box.Storage.Audit, f, cursor, window)
+	return readLog(v, v.Box.Ledger.Storage.Audit, f, cursor, window)
 }
 
 func readLog(v *view.Viewer, log *audit.Log, f audit.Filter, cursor string, window uint64) (api.AuditPage, error) {
@@ -161,7 +161,7 @@ func readLog(v *view.Viewer, log *audit.Log, f audit.Filter, cursor string, wind
 }
 
 func describeEntry(v *view.Viewer, e audit.Entry) (item api.AuditEntry, err error) {
-	switch e, err = v.Box.OpenTyped(e); {
+	switch e, err = v.Box.Ledger.OpenTyped(e); {
 	case errors.Is(err, errs.ErrErased):
 		e.Reason = v.Say("（已随个人信息清除）", "(erased with the personal data)")
 	case errors.Is(err, errs.ErrNotGranted):
@@ -195,8 +195,8 @@ func describeEntry(v *view.Viewer, e audit.Entry) (item api.AuditEntry, err erro
 // actorName adds the user name to somebody of another township, whose name this box cannot read.
 func actorName(v *view.Viewer, actor string) string {
 	name := v.AccountName(actor)
-	if id, account := accountOf(v, actor); account != nil && account.Tenant != v.Box.Organisation() {
-		if _, readable := v.Box.PersonalName(id); !readable {
+	if id, account := accountOf(v, actor); account != nil && account.Tenant != v.Box.Ledger.Organisation() {
+		if _, readable := v.Box.Lookup.PersonalName(id); !readable {
 			return name + " " + account.Username
 		}
 	}

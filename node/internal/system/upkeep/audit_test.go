@@ -24,7 +24,7 @@ func auditedBox(t *testing.T) *apptest.Box {
 func note(b *apptest.Box, who string, e audit.Entry) {
 	b.T.Helper()
 	e.Result = "ok"
-	if err := b.NoteFor(b.People[who].User, e); err != nil {
+	if err := b.Ledger.AuditUser(b.People[who].User, e); err != nil {
 		b.T.Fatal(err)
 	}
 }
@@ -105,14 +105,14 @@ func TestSearchOfTheAuditIsBoundedAndLosesNothing(t *testing.T) {
 			continue
 		}
 		note(b, "duty", audit.Entry{Action: "print"})
-		want = slices.Insert(want, 0, b.Storage.Audit.Head().Seq)
+		want = slices.Insert(want, 0, b.Ledger.Storage.Audit.Head().Seq)
 	}
-	total := b.Storage.Audit.Head().Seq
+	total := b.Ledger.Storage.Audit.Head().Seq
 	for _, window := range []uint64{1, 2, 7, 10, total - 1, total, total + 1} {
 		var got []uint64
 		var pages uint64
 		for cursor := ""; pages == 0 || cursor != ""; pages++ {
-			page, err := upkeep.ReadAudit(b.Viewer(b.People["auditor"]), audit.Filter{Action: "print"}, cursor, window)
+			page, err := upkeep.ReadAudit(b.Views.For(b.People["auditor"]), audit.Filter{Action: "print"}, cursor, window)
 			if err != nil || (page.Next != "") != (page.SearchedTo != 0) {
 				t.Fatalf("window %d: %+v, %v", window, page, err)
 			}
@@ -135,10 +135,10 @@ func TestTypedReasonsAreSealed(t *testing.T) {
 		{Action: "export_asked", Details: map[string]string{"reason": typed}},
 		{Action: "open_picture", Reason: typed},
 	} {
-		if err := b.NoteFor(b.People["duty"].User, e); err != nil {
+		if err := b.Ledger.AuditUser(b.People["duty"].User, e); err != nil {
 			t.Fatal(err)
 		}
-		stored, err := b.Storage.Audit.Read(audit.Filter{Action: e.Action})
+		stored, err := b.Ledger.Storage.Audit.Read(audit.Filter{Action: e.Action})
 		if err != nil || len(stored) != 1 || strings.Contains(fmt.Sprint(stored), typed) {
 			t.Errorf("the log has %+v, %v", stored, err)
 		}
@@ -146,7 +146,7 @@ func TestTypedReasonsAreSealed(t *testing.T) {
 		if err != nil || page.Items[0].Reason != e.Reason || !maps.Equal(page.Items[0].Details, e.Details) {
 			t.Errorf("the auditor reads %+v, %v", page, err)
 		}
-		if sent, _ := b.SplitTyped(e); strings.Contains(fmt.Sprint(sent), typed) {
+		if sent, _ := b.Ledger.SplitTyped(e); strings.Contains(fmt.Sprint(sent), typed) {
 			t.Errorf("syslog gets the text of an earlier release's entry: %+v", sent)
 		}
 	}

@@ -59,7 +59,7 @@ func (b *Upkeep) exportAudit(c *route.Call, in AuditExport) (route.File, error) 
 	if err != nil {
 		return route.File{}, err
 	}
-	v := b.Viewer(c.Caller)
+	v := b.Views.For(c.Caller)
 	var rows auditRows
 	if in.Writes {
 		err = b.addWrites(c.Context, v, f, &rows)
@@ -74,7 +74,7 @@ func (b *Upkeep) exportAudit(c *route.Call, in AuditExport) (route.File, error) 
 	if err != nil {
 		return route.File{}, err
 	}
-	return file, b.NoteFor(c.Caller.User, audit.Entry{Action: "export", Object: of, Result: "ok", Address: c.Address(),
+	return file, b.Ledger.AuditUser(c.Caller.User, audit.Entry{Action: "export", Object: of, Result: "ok", Address: c.Address(),
 		Details: map[string]string{"paper": "audit", "rows": strconv.Itoa(len(rows))}})
 }
 

@@ -50,7 +50,7 @@ type AuditCopies struct {
 	Items []AuditCopy `json:"items"`
 }
 
-func (b *Upkeep) shelfDir() string { return filepath.Join(b.Opts.Dir, "audit", "townships") }
+func (b *Upkeep) shelfDir() string { return filepath.Join(b.Ledger.Opts.Dir, "audit", "townships") }
 
 func organisationOfCopy(folder string) string {
 	organisation, _, _ := strings.Cut(folder, "-")
@@ -60,7 +60,7 @@ func organisationOfCopy(folder string) string {
 // organisationOf returns whose audit a query reads.
 func (b *Upkeep) organisationOf(box string) string {
 	if box == "" {
-		return b.Organisation()
+		return b.Ledger.Organisation()
 	}
 	return organisationOfCopy(box)
 }
@@ -93,7 +93,7 @@ func (l *lazyCopy) get(dir string) (*audit.Copy, error) {
 // auditOf returns a copy by its folder, or with "" this box's own log.
 func (b *Upkeep) auditOf(box string) (*audit.Log, error) {
 	if box == "" {
-		return b.Storage.Audit, nil
+		return b.Ledger.Storage.Audit, nil
 	}
 	if !copyFolder.MatchString(box) {
 		return nil, errs.ErrNotFound
@@ -109,7 +109,7 @@ func (b *Upkeep) auditOf(box string) (*audit.Log, error) {
 }
 
 func (b *Upkeep) listAuditCopies(*route.Call, route.None) (AuditCopies, error) {
-	p, out := b.Policy.Load(), AuditCopies{Items: []AuditCopy{}}
+	p, out := b.Ledger.Policy.Load(), AuditCopies{Items: []AuditCopy{}}
 	folders, err := os.ReadDir(b.shelfDir())
 	if errors.Is(err, fs.ErrNotExist) {
 		return out, nil
@@ -128,10 +128,10 @@ func (b *Upkeep) listAuditCopies(*route.Call, route.None) (AuditCopies, error) {
 
 // ServeAuditCopy takes the audit log of a township's box, whose identity the line has proved. Only the county's own box does.
 func (b *Upkeep) ServeAuditCopy(ctx context.Context, from envelope.Hash, conn net.Conn) {
-	members := b.Policy.Load().Members
+	members := b.Ledger.Policy.Load().Members
 	sender, member := members.Box(from)
 	folder := sender.Organisation + "-" + from.String()
-	if !member || sender.Removed || members.County != b.Organisation() || !copyFolder.MatchString(folder) {
+	if !member || sender.Removed || members.County != b.Ledger.Organisation() || !copyFolder.MatchString(folder) {
 		return
 	}
 	arriving := &b.auditCopies.shelf.arriving
@@ -141,7 +141,7 @@ func (b *Upkeep) ServeAuditCopy(ctx context.Context, from envelope.Hash, conn ne
 	defer arriving.Delete(folder)
 	in := &arrivingAudit{box: b, from: sender, line: countywide.LineOn(conn)}
 	if err := in.receive(folder); err != nil && ctx.Err() == nil {
-		b.Log.Info("a township's audit did not arrive whole", "organisation", sender.Organisation, "err", err)
+		b.Ledger.Log.Info("a township's audit did not arrive whole", "organisation", sender.Organisation, "err", err)
 	}
 }
 
@@ -175,9 +175,10 @@ func (in *arrivingAudit) receive(folder string) (err error) {
 		if err := in.line.Receive(&said); err != nil || len(said.Entries) == 0 {
 			return err
 		}
-		err := in.box.Storage.Space.Take(2 * batchBytes)
+		err := in.box.Ledger.Storage.Space.Take(2 * batchBytes)
 		if err == nil && wentBack {
-			err = in.box.Note(audit.Entry{Action: "audit_went_back", Object: in.from.Origin.String(), Result: "ok", Role: domain.RoleBox,
+			err = in.box.Ledger.AuditSystem(audit.Entry{Action: "audit_went_back", Object: in.from.Origin.String(), Result: "ok",
+				Role:         domain.RoleBox,
 				Organisation: in.from.Organisation, Details: map[string]string{"entry": strconv.FormatUint(last.Seq, 10)}})
 		}
 		if err == nil {

@@ -35,7 +35,7 @@ type auditProgress struct {
 
 // progress returns what is stored under a key. Another receiver has nothing yet.
 func (b *Upkeep) progress(key, receiver string) (p auditProgress, err error) {
-	raw, found, err := b.KV.Get(records.BucketBox, []byte(key))
+	raw, found, err := b.Ledger.KV.Get(records.BucketBox, []byte(key))
 	if found && err == nil {
 		err = json.Unmarshal(raw, &p)
 	}
@@ -50,7 +50,7 @@ func (b *Upkeep) keepProgress(key string, was auditProgress, sent audit.Head, fa
 	next := auditProgress{Receiver: was.Receiver, Sent: toWire(sent)}
 	if failed {
 		if next.FailingSince = was.FailingSince; next.FailingSince == 0 {
-			next.FailingSince, _ = b.Clock.Now()
+			next.FailingSince, _ = b.Ledger.Clock.Now()
 		}
 	}
 	if sent == was.Sent.head() && next.FailingSince == was.FailingSince {
@@ -60,7 +60,7 @@ func (b *Upkeep) keepProgress(key string, was auditProgress, sent audit.Head, fa
 	if err != nil {
 		return err
 	}
-	return b.KV.Put(records.BucketBox, []byte(key), raw, time.Time{})
+	return b.Ledger.KV.Put(records.BucketBox, []byte(key), raw, time.Time{})
 }
 
 // progressLine fails once sending has failed for longer than patience. It names no address, because anybody may read it.
@@ -71,9 +71,9 @@ func (b *Upkeep) progressLine(key, receiver string, patience time.Duration) heal
 		line.Text = health.Say("发送进度读不出来，请联系技术员", "How far it was sent cannot be read. Call the technician.")
 		return line
 	}
-	newest := b.Storage.Audit.Head().Seq
+	newest := b.Ledger.Storage.Audit.Head().Seq
 	waiting := newest - min(p.Sent.Seq, newest)
-	now, _ := b.Clock.Now()
+	now, _ := b.Ledger.Clock.Now()
 	line.OK = p.FailingSince == 0 || now-p.FailingSince < patience.Milliseconds()
 	switch {
 	case p.FailingSince != 0:

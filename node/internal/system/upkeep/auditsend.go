@@ -72,16 +72,17 @@ func (b *Upkeep) ConnectAuditCopy(call func(ctx context.Context, box envelope.Ha
 }
 
 func (b *Upkeep) joinAuditCopy() {
-	b.Added.Health = append(b.Added.Health, b.auditCopyLine)
-	b.Added.Jobs.Add(jobs.Job{Name: "audit.copy", Every: sendAuditEvery, Run: b.copyAudit})
-	b.Routes = append(b.Routes, route.New(route.Route{Right: auditors, Method: route.Get, Path: "/audit/copies", ID: "listAuditCopies",
-		Summary: "The townships' boxes whose audit this box keeps, including those that are gone"}, b.listAuditCopies))
+	b.Ledger.Added.Health = append(b.Ledger.Added.Health, b.auditCopyLine)
+	b.Ledger.Added.Jobs.Add(jobs.Job{Name: "audit.copy", Every: sendAuditEvery, Run: b.copyAudit})
+	b.Views.Routes = append(b.Views.Routes,
+		route.New(route.Route{Right: auditors, Method: route.Get, Path: "/audit/copies", ID: "listAuditCopies",
+			Summary: "The townships' boxes whose audit this box keeps, including those that are gone"}, b.listAuditCopies))
 }
 
 // countyBox returns the box that has the county's seat, if this box is a township's in a county.
 func (b *Upkeep) countyBox() (origin envelope.Hash, owed bool) {
-	p := b.Policy.Load()
-	if p.Members == nil || !b.InCounty() || b.IsTrial() || p.Members.County == b.Organisation() {
+	p := b.Ledger.Policy.Load()
+	if p.Members == nil || !b.Ledger.InCounty() || b.Ledger.IsTrial() || p.Members.County == b.Ledger.Organisation() {
 		return origin, false
 	}
 	return p.Seat(p.Members.County).Origin, true
@@ -89,7 +90,7 @@ func (b *Upkeep) countyBox() (origin envelope.Hash, owed bool) {
 
 func (b *Upkeep) copyAudit(ctx context.Context) error {
 	county, owed := b.countyBox()
-	call, log := b.auditCopies.call.Load(), b.Storage.Audit
+	call, log := b.auditCopies.call.Load(), b.Ledger.Storage.Audit
 	if !owed || call == nil {
 		return nil
 	}
@@ -109,7 +110,7 @@ func (b *Upkeep) copyAudit(ctx context.Context) error {
 		return errors.Join(failed, err)
 	}
 	if failed != nil { // A cut line is no fault of the job. Health says when it lasts.
-		b.Log.Debug("the audit has not reached the county yet", "err", failed)
+		b.Ledger.Log.Debug("the audit has not reached the county yet", "err", failed)
 	}
 	return err
 }

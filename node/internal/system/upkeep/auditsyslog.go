@@ -56,31 +56,31 @@ type syslogSender struct {
 
 func (b *Upkeep) joinSyslog() {
 	b.syslog.wake = make(chan struct{}, 1)
-	b.ViewHooks.Receivers = append(b.ViewHooks.Receivers, b.syslogReceivers)
-	b.syslog.county = b.Shared.Add(countywide.Definition{
+	b.Views.ViewHooks.Receivers = append(b.Views.ViewHooks.Receivers, b.syslogReceivers)
+	b.syslog.county = b.Views.Shared.Add(countywide.Definition{
 		Name: keySyslog, Title: domain.Text{ZH: "日志服务器", EN: "Syslog server"}, Path: "/audit/syslog", ID: "Syslog", Right: auditors,
 		Value: func() ([]byte, error) {
-			if own := b.ID.Extra(keySyslog); own != "" {
+			if own := b.Ledger.ID.Extra(keySyslog); own != "" {
 				return []byte(own), nil
 			}
 			return nil, nil
 		},
-		HasOwn: func(string) (bool, error) { return b.ID.Extra(keySyslog) != "", nil },
+		HasOwn: func(string) (bool, error) { return b.Ledger.ID.Extra(keySyslog) != "", nil },
 		Describe: func(value []byte) string {
 			s, _ := parseSyslog(string(value)) // Health names a value that cannot be read.
 			return s.Address
 		},
 		Changed: func() error { b.wakeSyslog(); return nil },
 	})
-	b.Added.Health = append(b.Added.Health, b.syslogLine)
-	b.Added.Jobs.Add(jobs.Job{Name: "audit.send", Every: sendAuditEvery, Wake: b.syslog.wake, Run: b.sendSyslog})
-	setting := &route.State{Version: func(*route.Call) (string, error) { return route.Fingerprint(b.ID.Extra(keySyslog)), nil }}
-	b.Routes = append(b.Routes,
+	b.Ledger.Added.Health = append(b.Ledger.Added.Health, b.syslogLine)
+	b.Ledger.Added.Jobs.Add(jobs.Job{Name: "audit.send", Every: sendAuditEvery, Wake: b.syslog.wake, Run: b.sendSyslog})
+	setting := &route.State{Version: func(*route.Call) (string, error) { return route.Fingerprint(b.Ledger.ID.Extra(keySyslog)), nil }}
+	b.Views.Routes = append(b.Views.Routes,
 		route.New(route.Route{Right: auditors, Method: route.Get, Path: "/audit/syslog", ID: "getSyslog",
 			State: setting, Summary: "The syslog server that gets the audit, and how far it has it"}, b.showSyslog),
 		route.New(route.Route{Right: auditors, Method: route.Put, Path: "/audit/syslog", ID: "putSyslog", Repeat: route.Harmless,
 			State: setting, Summary: "Set the syslog server (RFC 5424 over TLS), or end the sending"}, b.putSyslog))
-	b.Routes = append(b.Routes, b.syslog.county.Routes()...)
+	b.Views.Routes = append(b.Views.Routes, b.syslog.county.Routes()...)
 }
 
 // syslogReceivers lists the server in force for the register of processing.
@@ -106,10 +106,10 @@ func parseSyslog(stored string) (s SyslogSetting, err error) {
 
 // syslogInForce is the county's setting or the box's own. A trial copy has none.
 func (b *Upkeep) syslogInForce() (SyslogSetting, error) {
-	if b.IsTrial() {
+	if b.Ledger.IsTrial() {
 		return SyslogSetting{}, nil
 	}
-	return parseSyslog(cmp.Or(string(b.syslog.county.Value()), b.ID.Extra(keySyslog)))
+	return parseSyslog(cmp.Or(string(b.syslog.county.Value()), b.Ledger.ID.Extra(keySyslog)))
 }
 
 var hostName = regexp.MustCompile(`^[0-9A-Za-z]([0-9A-Za-z.-]*[0-9A-Za-z])?$`)
@@ -137,7 +137,7 @@ func (s SyslogSetting) checked() (SyslogSetting, error) {
 }
 
 func (b *Upkeep) putSyslog(c *route.Call, in SyslogSetting) (out SyslogState, err error) {
-	if err := b.Dialer().Refusal(); err != nil {
+	if err := b.Ledger.Dialer().Refusal(); err != nil {
 		return out, err
 	}
 	var stored []byte
@@ -151,13 +151,13 @@ func (b *Upkeep) putSyslog(c *route.Call, in SyslogSetting) (out SyslogState, er
 		}
 		entry = audit.Entry{Action: "audit_syslog", Result: "ok", Address: c.Address(), Details: map[string]string{"server": in.Address}}
 	}
-	if err := b.NoteFor(c.Caller.User, entry); err != nil {
+	if err := b.Ledger.AuditUser(c.Caller.User, entry); err != nil {
 		return out, err
 	}
-	if err := b.ID.SetExtra(map[string]string{keySyslog: string(stored)}); err != nil {
+	if err := b.Ledger.ID.SetExtra(map[string]string{keySyslog: string(stored)}); err != nil {
 		return out, err
 	}
-	if err := b.syslog.county.Saved(c.Context, b.Organisation()); err != nil {
+	if err := b.syslog.county.Saved(c.Context, b.Ledger.Organisation()); err != nil {
 		return out, err
 	}
 	b.wakeSyslog()
@@ -165,7 +165,7 @@ func (b *Upkeep) putSyslog(c *route.Call, in SyslogSetting) (out SyslogState, er
 }
 
 func (b *Upkeep) showSyslog(c *route.Call, _ route.None) (out SyslogState, err error) {
-	out.Setting, err = parseSyslog(b.ID.Extra(keySyslog))
+	out.Setting, err = parseSyslog(b.Ledger.ID.Extra(keySyslog))
 	for _, line := range b.syslogLine() {
 		out.Progress = line.Text.In(c.Caller.Lang)
 		if last := b.syslog.problem.Load(); last != nil && *last != nil {
@@ -199,7 +199,7 @@ func (b *Upkeep) sendSyslog(ctx context.Context) error {
 			return err
 		}
 		from := was.Sent.head()
-		if has, err := b.Storage.Audit.Has(from); err != nil {
+		if has, err := b.Ledger.Storage.Audit.Has(from); err != nil {
 			return err
 		} else if !has { // The log went back.
 			from = audit.Head{}
@@ -211,13 +211,13 @@ func (b *Upkeep) sendSyslog(ctx context.Context) error {
 		if len(messages) == 0 {
 			return nil
 		}
-		failed := syslog.Send(ctx, b.Dialer(), s.Address, s.Authority, messages)
+		failed := syslog.Send(ctx, b.Ledger.Dialer(), s.Address, s.Authority, messages)
 		if ctx.Err() != nil {
 			return nil
 		}
 		if before := b.syslog.problem.Swap(&failed); failed != nil { // A server that is away is no fault of the job.
 			if before == nil || *before == nil {
-				b.Log.Warn("the syslog server does not take the audit", "err", failed)
+				b.Ledger.Log.Warn("the syslog server does not take the audit", "err", failed)
 			}
 			return b.keepProgress(keySyslog, was, from, true)
 		}
@@ -246,11 +246,11 @@ type syslogEntry struct {
 }
 
 func (b *Upkeep) syslogMessages(after audit.Head) (messages []syslog.Message, last audit.Head, err error) {
-	batch, err := b.Storage.Audit.After(after.Seq, syslogBatch)
+	batch, err := b.Ledger.Storage.Audit.After(after.Seq, syslogBatch)
 	if err != nil {
 		return nil, last, err
 	}
-	v := b.Viewer(policy.Caller{Lang: "zh"})
+	v := b.Views.For(policy.Caller{Lang: "zh"})
 	for _, s := range batch {
 		m, err := syslogMessage(v, s)
 		if err != nil {
@@ -262,8 +262,8 @@ func (b *Upkeep) syslogMessages(after audit.Head) (messages []syslog.Message, la
 }
 
 func syslogMessage(v *view.Viewer, s audit.Stored) (m syslog.Message, err error) {
-	e, _ := v.Box.SplitTyped(s.Entry)
-	body := syslogEntry{Box: v.Box.Origin(), Seq: e.Seq, Hash: hex.EncodeToString(s.Head.Hash[1:]), Action: e.Action, Result: e.Result,
+	e, _ := v.Box.Ledger.SplitTyped(s.Entry)
+	body := syslogEntry{Box: v.Box.Ledger.Origin(), Seq: e.Seq, Hash: hex.EncodeToString(s.Head.Hash[1:]), Action: e.Action, Result: e.Result,
 		User: e.Actor, Role: e.Role, Organisation: e.Organisation, Address: e.Address, Kind: e.ObjectKind, Object: e.Object,
 		Reason: e.Reason, Details: e.Details}
 	if _, account := accountOf(v, e.Actor); account != nil {
@@ -273,6 +273,7 @@ func syslogMessage(v *view.Viewer, s audit.Stored) (m syslog.Message, err error)
 		return m, err
 	}
 	text, err := json.Marshal(body)
-	return syslog.Message{At: time.UnixMilli(e.At).In(records.Local), Host: "fengqiao-" + v.Box.Organisation(), ID: e.Action, Seq: e.Seq,
+	return syslog.Message{At: time.UnixMilli(e.At).In(records.Local), Host: "fengqiao-" + v.Box.Ledger.Organisation(), ID: e.Action,
+		Seq:     e.Seq,
 		Warning: e.Result != "ok" && e.Result != "agreed", Text: string(text)}, err
 }

@@ -108,7 +108,7 @@ func TestSyslogServerGetsEachEntryOnce(t *testing.T) {
 	if s := state(0); s.Problem != "" || !strings.Contains(s.Progress, "全部送出") {
 		t.Errorf("with it: %+v", s)
 	}
-	server.has(t, 1, b.Storage.Audit.Head().Seq)
+	server.has(t, 1, b.Ledger.Storage.Audit.Head().Seq)
 
 	server.deaf.Store(true)
 	note(b, "duty", audit.Entry{Action: "print", Object: "two\nlines"})
@@ -124,7 +124,7 @@ func TestSyslogServerGetsEachEntryOnce(t *testing.T) {
 	b.Stop()
 	server.deaf.Store(false)
 	b.Start()
-	sent := b.Storage.Audit.Head().Seq
+	sent := b.Ledger.Storage.Audit.Head().Seq
 	server.has(t, 1, sent)
 
 	set(upkeep.SyslogSetting{})
@@ -137,14 +137,14 @@ func TestSyslogServerGetsEachEntryOnce(t *testing.T) {
 func TestStoredSampleOfSyslog(t *testing.T) {
 	t.Parallel()
 	b, server := auditedBox(t), newCollector(t)
-	head := b.Storage.Audit.Head()
+	head := b.Ledger.Storage.Audit.Head()
 	hash, _ := json.Marshal(head.Hash[:])
 	progress := fmt.Appendf(nil, `{"receiver":%q,"sent":{"seq":%d,"hash":%s},"failing_since":1}`, server.setting.Address, head.Seq, hash)
-	if err := b.Local.Put("box", []byte("audit_syslog"), progress, time.Time{}); err != nil {
+	if err := b.Ledger.Local.Put("box", []byte("audit_syslog"), progress, time.Time{}); err != nil {
 		t.Fatal(err)
 	}
 	setting := fmt.Sprintf(`{"address":%q,"authority":%q}`, server.setting.Address, server.setting.Authority)
-	if err := b.ID.SetExtra(map[string]string{"audit_syslog": setting}); err != nil {
+	if err := b.Ledger.ID.SetExtra(map[string]string{"audit_syslog": setting}); err != nil {
 		t.Fatal(err)
 	}
 	note(b, "duty", audit.Entry{Action: "print"})

@@ -211,7 +211,7 @@ func mondayOf(v *view.Viewer, day string) (time.Time, error) {
 }
 
 func (b *Upkeep) showWeek(c *route.Call, _ route.None) (AuditWeek, error) {
-	return b.auditWeek(c.Context, b.Viewer(c.Caller), c.Query("box"), c.Query("day"))
+	return b.auditWeek(c.Context, b.Views.For(c.Caller), c.Query("box"), c.Query("day"))
 }
 
 func (b *Upkeep) auditWeek(ctx context.Context, v *view.Viewer, box, day string) (out AuditWeek, err error) {
@@ -229,7 +229,7 @@ func (b *Upkeep) auditWeek(ctx context.Context, v *view.Viewer, box, day string)
 		return out, err
 	}
 	reviews := audit.Filter{Action: "audit_reviewed", Object: b.reviewedAs(box), From: end}
-	err = b.Storage.Audit.Each(ctx, reviews, func(e audit.Entry) error {
+	err = b.Ledger.Storage.Audit.Each(ctx, reviews, func(e audit.Entry) error {
 		if who, when := actorName(v, e.Actor), records.ClockTime(e.At); e.Details["week"] == out.First {
 			out.Reviewed = v.Say(fmt.Sprintf("%s 于 %s 已阅", who, when), fmt.Sprintf("Reviewed by %s on %s", who, when))
 		}
@@ -241,11 +241,11 @@ func (b *Upkeep) auditWeek(ctx context.Context, v *view.Viewer, box, day string)
 // reviewedAs is the object of a review: this organisation, or the box that a copy is of.
 func (b *Upkeep) reviewedAs(box string) string {
 	_, origin, _ := strings.Cut(box, "-")
-	return cmp.Or(origin, b.Organisation())
+	return cmp.Or(origin, b.Ledger.Organisation())
 }
 
 func (b *Upkeep) reviewWeek(c *route.Call, in WeekReview) (AuditWeek, error) {
-	v := b.Viewer(c.Caller)
+	v := b.Views.For(c.Caller)
 	shown, err := b.auditWeek(c.Context, v, in.Box, in.Day)
 	if err != nil {
 		return shown, err
@@ -253,7 +253,8 @@ func (b *Upkeep) reviewWeek(c *route.Call, in WeekReview) (AuditWeek, error) {
 	if !shown.Over {
 		return shown, errs.Wrong("day", "week_runs", "这一周还没有结束", "This week is not over yet.")
 	}
-	err = b.NoteFor(c.Caller.User, audit.Entry{Action: "audit_reviewed", Object: b.reviewedAs(in.Box), Result: "ok", Address: c.Address(),
+	err = b.Ledger.AuditUser(c.Caller.User, audit.Entry{Action: "audit_reviewed", Object: b.reviewedAs(in.Box), Result: "ok",
+		Address: c.Address(),
 		Details: map[string]string{"week": shown.First}})
 	if err != nil {
 		return shown, err

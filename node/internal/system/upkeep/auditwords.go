@@ -202,7 +202,7 @@ func auditObject(v *view.Viewer, object string) (string, *domain.Definition, err
 	if err != nil {
 		return otherObject(v, object), nil, nil
 	}
-	r, err := v.Box.Record(id)
+	r, err := v.Box.Ledger.Record(id)
 	if errors.Is(err, errs.ErrNotFound) {
 		return "", nil, nil
 	} else if err != nil {
@@ -210,7 +210,7 @@ func auditObject(v *view.Viewer, object string) (string, *domain.Definition, err
 	}
 	def, _ := v.Policy.Definition(r.Definition)
 	if r.Definition.ID == records.KindAccount {
-		return v.Box.StaffName(id) + v.Say("（"+r.Text("username")+"）", " ("+r.Text("username")+")"), def, nil
+		return v.Box.Lookup.StaffName(id) + v.Say("（"+r.Text("username")+"）", " ("+r.Text("username")+")"), def, nil
 	}
 	name, err := v.ObjectName(object)
 	return kindAndName(v, v.KindTitle(r.Definition.ID), name), def, err
@@ -281,7 +281,7 @@ func paperTitle(v *view.Viewer, def *domain.Definition, paper string) string {
 			return document.Title.In(v.Lang)
 		}
 	}
-	for _, form := range v.Box.Kinds.Embedded.Papers() {
+	for _, form := range v.Box.Ledger.Kinds.Embedded.Papers() {
 		if form.ID == id {
 			return form.Title.In(v.Lang)
 		}

@@ -33,10 +33,10 @@ const (
 
 // ConnectAuthority has the box serve under its own root.
 func (b *Upkeep) ConnectAuthority(a *certs.Authority) {
-	a.SetClock(b.Clock.Bounds)
+	a.SetClock(b.Ledger.Clock.Bounds)
 	b.certificate = Certificates{own: a}
 	if l := b.CertificateCheck()[0]; !l.OK {
-		b.Log.Warn("the certificate needs somebody", "zh", l.Text.ZH, "en", l.Text.EN)
+		b.Ledger.Log.Warn("the certificate needs somebody", "zh", l.Text.ZH, "en", l.Text.EN)
 	}
 }
 
@@ -67,7 +67,7 @@ func (b *Upkeep) changeRoot(action string, change func(*certs.Authority) error) 
 	} else if err != nil {
 		return err
 	}
-	return b.NoteFor(
+	return b.Ledger.AuditUser(
 		envelope.RecordID{},
 		audit.Entry{Action: action, Result: "ok", Details: map[string]string{"sha256": certs.Fingerprint(a.Root())}},
 	)
@@ -83,7 +83,7 @@ func (b *Upkeep) CertificateText() (domain.Text, error) {
 }
 
 func (b *Upkeep) CertificateCheck() []health.Check {
-	now, _ := b.Clock.Bounds()
+	now, _ := b.Ledger.Clock.Bounds()
 	switch c := b.certificate; {
 	case c.own != nil:
 		return []health.Check{RootCheck(c.own.State(), now)}

@@ -14,15 +14,15 @@ import (
 // one, and never both; or it lost its place to another life of the box, and
 // was said again. It looks at what the store has when it begins.
 func (b *Upkeep) CheckOrder(ctx context.Context) error {
-	if !b.InCounty() {
+	if !b.Ledger.InCounty() {
 		return nil
 	}
-	through, err := b.Store.Position()
+	through, err := b.Ledger.Store.Position()
 	if err != nil {
 		return err
 	}
-	b.Storage.Segments.Lock() // housekeeping moves segments
-	defer b.Storage.Segments.Unlock()
+	b.Ledger.Storage.Segments.Lock() // housekeeping moves segments
+	defer b.Ledger.Storage.Segments.Unlock()
 	// Remembering every request would take memory for each operation. Only those that were said again can account for a
 	// lost operation, so a first walk finds them, and a second is needed only if something seems lost.
 	repeated := map[string]bool{}
@@ -46,8 +46,8 @@ func (b *Upkeep) lostInOrder(ctx context.Context, through envelope.Position, rep
 	var last envelope.Index
 	lost := map[envelope.OpID]bool{}    // by what was said first
 	taken := map[string]envelope.OpID{} // by request
-	err := b.EachAnsweredUpTo(through.Incarnation, through.Seq, func(g envelope.Replayed) error {
-		if g.Head.Incarnation < b.ID.Federated() || g.Head.Incarnation == through.Incarnation && g.Head.Seq > through.Seq {
+	err := b.Ledger.EachAnsweredUpTo(through.Incarnation, through.Seq, func(g envelope.Replayed) error {
+		if g.Head.Incarnation < b.Ledger.ID.Federated() || g.Head.Incarnation == through.Incarnation && g.Head.Seq > through.Seq {
 			return ctx.Err()
 		}
 		if g.Head.Incarnation != life {
@@ -96,16 +96,16 @@ func (b *Upkeep) lostInOrder(ctx context.Context, through envelope.Position, rep
 // waits; placed is false when it does neither. The order may go on meanwhile,
 // so what waits is looked for between two looks at the verdict.
 func (b *Upkeep) placeOf(op *envelope.Operation, raw []byte) (at envelope.Index, placed bool, err error) {
-	before, _, err := b.Store.Verdict(op.ID())
+	before, _, err := b.Ledger.Store.Verdict(op.ID())
 	if err != nil {
 		return at, false, err
 	}
-	shadow, err := b.Store.Shadow(op.Record)
+	shadow, err := b.Ledger.Store.Shadow(op.Record)
 	if err != nil {
 		return at, false, err
 	}
 	pending := shadow != nil && slices.ContainsFunc(shadow.Pending, func(p []byte) bool { return bytes.Equal(p, raw) })
-	after, _, err := b.Store.Verdict(op.ID())
+	after, _, err := b.Ledger.Store.Verdict(op.ID())
 	switch {
 	case err != nil:
 		return at, false, err

@@ -54,11 +54,11 @@ type copying struct {
 
 func (b *Upkeep) joinCountyCopy() {
 	b.copying.wake = make(chan struct{}, 1)
-	b.Added.Health = append(b.Added.Health, b.copyLine)
-	b.Added.Jobs.Add(
+	b.Ledger.Added.Health = append(b.Ledger.Added.Health, b.copyLine)
+	b.Ledger.Added.Jobs.Add(
 		jobs.Job{Name: "backup.copy", Every: copyEvery, Wake: b.copying.wake, Run: b.sendCopy},
 		jobs.Job{Name: "backup.expire", Every: time.Hour, Run: b.expireCopies})
-	b.Routes = append(b.Routes,
+	b.Views.Routes = append(b.Views.Routes,
 		route.New(route.Route{Right: route.System, Method: route.Get, Path: "/backup/copies", ID: "listBackupCopies",
 			Summary: "The sealed archives that this box keeps for townships"}, b.listCopies),
 		route.New(route.Route{Right: route.System, Method: route.Get, Path: "/backup/copies/:id", ID: "getBackupCopy",
@@ -77,8 +77,8 @@ func (b *Upkeep) copier() Copier {
 
 // hasCountyElsewhere reports whether the box has a county whose seat is on another box.
 func (b *Upkeep) hasCountyElsewhere() bool {
-	policy := b.Policy.Load()
-	return b.InCounty() && policy.Members != nil && !b.Sits(policy.CountyOf(b.Organisation()))
+	policy := b.Ledger.Policy.Load()
+	return b.Ledger.InCounty() && policy.Members != nil && !b.Ledger.HoldsSeat(policy.CountyOf(b.Ledger.Organisation()))
 }
 
 func (b *Upkeep) owesCopy(p nightlyPlan) bool { return p.Name != "" && b.hasCountyElsewhere() }
@@ -104,12 +104,12 @@ func (b *Upkeep) sendCopy(ctx context.Context) error {
 			return b.keepCopy(countyCopy{Arrived: next.Arrived}) // It was refused, so the newest is offered next time.
 		}
 		if failed != nil { // A cut line is no fault of the job. Health says when it lasts.
-			b.Log.Debug("the archive has not reached the county yet", "err", failed)
+			b.Ledger.Log.Debug("the archive has not reached the county yet", "err", failed)
 			return nil
 		}
 		err := b.keepCopy(countyCopy{Arrived: next.SendingAt})
 		if next.From == LocalBackups {
-			err = errors.Join(err, b.NoteCopyElsewhere(next.SendingAt))
+			err = errors.Join(err, b.Custody.NoteCopyElsewhere(next.SendingAt))
 		}
 		if err != nil || next.Sending == p.Name {
 			return err
@@ -129,7 +129,7 @@ func (b *Upkeep) copyLine() []health.Check {
 	if !b.owesCopy(p) {
 		return nil
 	}
-	now, _ := b.Clock.Now()
+	now, _ := b.Ledger.Clock.Now()
 	line := health.Check{Name: "backup_copy", OK: now-max(p.Copy.Arrived, p.Chosen, p.Since) < copyLate.Milliseconds(),
 		Text: health.Say("还没有送到县里", "none has reached the county yet")}
 	if p.Copy.Arrived != 0 {
@@ -153,7 +153,7 @@ func (b *Upkeep) copyLine() []health.Check {
 
 // expireCopies ends even a township's only copy after the life of an archive, since it may hold what was erased.
 func (b *Upkeep) expireCopies(context.Context) error {
-	now, quality := b.Clock.Now()
+	now, quality := b.Ledger.Clock.Now()
 	if c := b.copier(); c != nil && !records.Unsure(quality) {
 		return c.ExpireCopies(time.UnixMilli(now).Add(-custody.ArchiveLife))
 	}
@@ -167,7 +167,7 @@ func (b *Upkeep) listCopies(*route.Call, route.None) (StoredBackups, error) {
 	}
 	copies, err := c.Copies()
 	for _, one := range copies {
-		one.OrganisationName = b.NameOf(one.Organisation)
+		one.OrganisationName = b.Lookup.NameOf(one.Organisation)
 		out.Items = append(out.Items, one)
 	}
 	return out, err
@@ -191,5 +191,5 @@ func (b *Upkeep) getCopy(c *route.Call, _ route.None) (route.Stream, error) {
 		return errors.Join(err, in.Close())
 	}
 	entry := audit.Entry{Action: "backup_copy", Object: id, Result: "ok", Address: c.Address()}
-	return route.Stream{Name: id, Write: write}, b.NoteFor(c.Caller.User, entry)
+	return route.Stream{Name: id, Write: write}, b.Ledger.AuditUser(c.Caller.User, entry)
 }

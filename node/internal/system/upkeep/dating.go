@@ -34,7 +34,7 @@ type sure struct {
 }
 
 func (b *Upkeep) loadSure() error {
-	raw, found, err := b.KV.Get(records.BucketBox, []byte(keySure))
+	raw, found, err := b.Ledger.KV.Get(records.BucketBox, []byte(keySure))
 	if err != nil || !found {
 		return err
 	}
@@ -47,7 +47,7 @@ func (b *Upkeep) keepSure(now sure) error {
 	}
 	raw, err := json.Marshal(now)
 	if err == nil {
-		err = b.KV.Put(records.BucketBox, []byte(keySure), raw, time.Time{})
+		err = b.Ledger.KV.Put(records.BucketBox, []byte(keySure), raw, time.Time{})
 	}
 	if err == nil {
 		b.sure = now
@@ -57,7 +57,7 @@ func (b *Upkeep) keepSure(now sure) error {
 
 // JudgeClock holds the clock of a box that starts against the time when it was last believed.
 func (b *Upkeep) JudgeClock() {
-	b.Clock.Begin(b.sure.At, b.InCounty() && !b.Opts.Offline && !b.IsTrial())
+	b.Ledger.Clock.Begin(b.sure.At, b.Ledger.InCounty() && !b.Ledger.Opts.Offline && !b.Ledger.IsTrial())
 }
 
 // owesNumber: the step that gives it was taken while nobody knew the year.
@@ -86,14 +86,14 @@ func listsOfUnsure(d *ledger.Deriver, _ *policy.Policy, _ string) {
 
 // dateUnsure is called by Supervise, one round at a time and under a clock that is believed.
 func (b *Upkeep) dateUnsure(ctx context.Context, _ string, now int64) error {
-	round := sure{At: now, Seq: b.Flow.Overlay.Answered()}
-	if err := b.Listed(); err != nil {
+	round := sure{At: now, Seq: b.Ledger.Flow.Overlay.Answered()}
+	if err := b.Ledger.Refresh(); err != nil {
 		return err
 	}
 	var failed error
-	for _, custodian := range b.Policy.Load().SeatsOf(b.ID.Origin(), b.Organisation()) { // all, before the time is kept
+	for _, custodian := range b.Ledger.Policy.Load().SeatsOf(b.Ledger.ID.Origin(), b.Ledger.Organisation()) { // all, before the time is kept
 		for after := []byte(nil); ; {
-			hits, err := b.Store.Scan(records.KeyOf(listUnsure, custodian), after, false, ledger.MaxPage)
+			hits, err := b.Ledger.Store.Scan(records.KeyOf(listUnsure, custodian), after, false, ledger.MaxPage)
 			failed = errors.Join(failed, err)
 			if len(hits) == 0 {
 				break
@@ -122,7 +122,7 @@ func (b *Upkeep) wrongStep(r *domain.Record, now int64) (wrong envelope.OpID, fo
 			continue
 		}
 		earliest := passed
-		if e.Op.Origin == b.ID.Origin() && e.Op.Incarnation == b.ID.Incarnation() && e.Op.Seq > b.sure.Seq {
+		if e.Op.Origin == b.Ledger.ID.Origin() && e.Op.Incarnation == b.Ledger.ID.Incarnation() && e.Op.Seq > b.sure.Seq {
 			earliest = max(earliest, b.sure.At)
 		}
 		if i >= from && (e.Time == envelope.TimeUnknown || e.At > now+slack || e.At < min(earliest, now)-slack) {
@@ -134,12 +134,12 @@ func (b *Upkeep) wrongStep(r *domain.Record, now int64) (wrong envelope.OpID, fo
 
 // date gives a matter the number that it lacks, and has its wrong times count from now.
 func (b *Upkeep) date(ctx context.Context, id envelope.RecordID) error {
-	err := b.Do(ctx, func(t *matter.Turn) error {
+	err := b.Matters.Transact(ctx, func(t *matter.Turn) error {
 		r, err := t.Record(id)
 		if err != nil {
 			return err
 		}
-		now, quality := b.Clock.Now()
+		now, quality := b.Ledger.Clock.Now()
 		def, _ := t.Policy().Definition(r.Definition)
 		wrong, misdated := b.wrongStep(r, now)
 		if records.Unsure(quality) || !owesNumber(def, r) && (!misdated || r.Number == "") {

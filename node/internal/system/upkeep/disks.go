@@ -10,15 +10,15 @@ import (
 
 // DiskCheck says how much is free, and what that means.
 func (b *Upkeep) DiskCheck() health.Check {
-	free, err := b.Storage.Space.Free()
+	free, err := b.Ledger.Storage.Space.Free()
 	out := health.Check{
 		Name: "disk",
-		OK:   err == nil && b.Storage.Space.Take(0) == nil,
+		OK:   err == nil && b.Ledger.Storage.Space.Take(0) == nil,
 		Text: health.Say("可用 %.1f GB", "%.1f GB free", float64(free)/(1<<30)),
 	}
 	switch {
 	case !out.OK:
-		out.Add(health.Say("，不足以保存，腾出 %d MiB 后恢复", ", nothing new is taken until %d MiB are", b.Storage.Space.Marks.Resume>>20))
+		out.Add(health.Say("，不足以保存，腾出 %d MiB 后恢复", ", nothing new is taken until %d MiB are", b.Ledger.Storage.Space.Marks.Resume>>20))
 	case free < diskspace.LowFree:
 		out.Add(health.Say("，即将写满", ", soon full"))
 	}
@@ -27,12 +27,12 @@ func (b *Upkeep) DiskCheck() health.Check {
 
 // MirrorCheck says where the journal is written besides the data directory.
 func (b *Upkeep) MirrorCheck() []health.Check {
-	if b.Storage.Mirror == "" {
+	if b.Ledger.Storage.Mirror == "" {
 		return nil
 	}
-	out := health.Check{Name: "mirror", OK: true, Text: health.Say("日志同时写入 %s", "the journal is also written to %s", b.Storage.Mirror)}
-	first, errFirst := os.Stat(b.Opts.Dir)
-	second, errSecond := os.Stat(b.Storage.Mirror)
+	out := health.Check{Name: "mirror", OK: true, Text: health.Say("日志同时写入 %s", "the journal is also written to %s", b.Ledger.Storage.Mirror)}
+	first, errFirst := os.Stat(b.Ledger.Opts.Dir)
+	second, errSecond := os.Stat(b.Ledger.Storage.Mirror)
 	if errFirst != nil || errSecond != nil {
 		out.OK = false
 		out.Add(health.Say("，目录读不到", ", which cannot be read"))

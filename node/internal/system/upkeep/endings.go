@@ -15,7 +15,7 @@ func (b *Upkeep) ConnectLineCertificate(ends func() time.Time) { b.lineEnds.Stor
 
 // endings lists what runs out on the box itself. People of a township for which it stands in can renew none of it.
 func (b *Upkeep) endings(_ context.Context, v *view.Viewer) (all []view.Ending, err error) {
-	if v.Policy.HomeOf(v.Caller, b.Organisation()) != b.Organisation() {
+	if v.Policy.HomeOf(v.Caller, b.Ledger.Organisation()) != b.Ledger.Organisation() {
 		return nil, nil
 	}
 	add := func(key string, at time.Time, page, what, advice string) {
@@ -36,7 +36,7 @@ func (b *Upkeep) endings(_ context.Context, v *view.Viewer) (all []view.Ending, 
 			v.Say("接通到县中心的线路后自动续期", "Restore the line to the county, and it renews itself"))
 	}
 	// A calendar that was never begun is part of setting up, which concerns no leader.
-	if b.AdoptsKinds() && (len(v.Policy.Years) > 0 || policy.HasRole(v.Caller.Grants, domain.RoleSystemAdmin)) {
+	if b.Custody.AdoptsKinds() && (len(v.Policy.Years) > 0 || policy.HasRole(v.Caller.Grants, domain.RoleSystemAdmin)) {
 		year := time.UnixMilli(v.Now).In(records.Local).Year()
 		for v.Policy.Years[year].Number() != 0 {
 			year++

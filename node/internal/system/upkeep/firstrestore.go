@@ -55,10 +55,10 @@ func (b *Upkeep) firstRestoreRoutes() []route.Route {
 
 // restorer admits whoever has the setup code of a box that belongs to no organisation yet.
 func (b *Upkeep) restorer(code string) (Restorer, error) {
-	if b.Organisation() != "" {
+	if b.Ledger.Organisation() != "" {
 		return nil, errs.ErrState
 	}
-	if err := b.CheckSetupCode(code); err != nil {
+	if err := b.Matters.CheckSetupCode(code); err != nil {
 		return nil, err
 	}
 	if a := b.Night.archivist.Load(); a != nil {
@@ -78,8 +78,8 @@ func (b *Upkeep) findBackups(_ *route.Call, in SetupCodeInput) (StoredBackups, e
 }
 
 func (b *Upkeep) uploadBackup(c *route.Call, in io.Reader) (api.StoredBackup, error) {
-	b.FoundMu.Lock()
-	defer b.FoundMu.Unlock()
+	b.Matters.FoundMu.Lock()
+	defer b.Matters.FoundMu.Unlock()
 	r, err := b.restorer(c.Credential())
 	if err != nil {
 		return api.StoredBackup{}, err
@@ -88,13 +88,13 @@ func (b *Upkeep) uploadBackup(c *route.Call, in io.Reader) (api.StoredBackup, er
 }
 
 func (b *Upkeep) restoreBackup(c *route.Call, in RestoreInput) (route.None, error) {
-	b.FoundMu.Lock()
-	defer b.FoundMu.Unlock()
+	b.Matters.FoundMu.Lock()
+	defer b.Matters.FoundMu.Unlock()
 	r, err := b.restorer(in.Code)
 	if err != nil {
 		return route.None{}, err
 	}
-	if b.Storage.Mirror != "" { // It holds the blank box's journal, and the restored box would not start.
+	if b.Ledger.Storage.Mirror != "" { // It holds the blank box's journal, and the restored box would not start.
 		return route.None{}, errs.Wrong("", "mirror", "请先去掉 --journal-mirror（改为 off）重新启动，恢复以后再设置第二块盘",
 			"Start the box with --journal-mirror off first, and add the second disk after the restore.")
 	}

@@ -22,7 +22,7 @@ type CheckResult struct {
 
 // LastCheck returns the result of the newest check, made in the background or at the terminal.
 func (b *Upkeep) LastCheck() (last CheckResult, err error) {
-	raw, found, err := b.KV.Get(records.BucketBox, []byte(keyLastCheck))
+	raw, found, err := b.Ledger.KV.Get(records.BucketBox, []byte(keyLastCheck))
 	if !found || err != nil {
 		return last, err
 	}
@@ -31,12 +31,12 @@ func (b *Upkeep) LastCheck() (last CheckResult, err error) {
 
 // NoteCheck keeps the result of a check that has just ended.
 func (b *Upkeep) NoteCheck(damaged bool) error {
-	now, _ := b.Clock.Now()
+	now, _ := b.Ledger.Clock.Now()
 	raw, err := json.Marshal(CheckResult{At: now, Damaged: damaged})
 	if err != nil {
 		return err
 	}
-	return b.KV.Put(records.BucketBox, []byte(keyLastCheck), raw, time.Time{})
+	return b.Ledger.KV.Put(records.BucketBox, []byte(keyLastCheck), raw, time.Time{})
 }
 
 // Damaged also counts a result that cannot be read.
@@ -49,7 +49,7 @@ func (b *Upkeep) Damaged() bool {
 func (b *Upkeep) integrityLine() []health.Check {
 	last, err := b.LastCheck()
 	at := time.UnixMilli(last.At).In(records.Local).Format("2006-01-02 15:04")
-	replaced, listErr := b.Local.ReplacedAt()
+	replaced, listErr := b.Ledger.Local.ReplacedAt()
 	line := health.Check{Name: "integrity"}
 	switch {
 	case err != nil || listErr != nil:

@@ -135,12 +135,12 @@ func (b *Upkeep) ConnectArchivist(a Archivist) { b.Night.archivist.Store(&a) }
 func (b *Upkeep) loadNightly() error {
 	b.Night.wake = make(chan struct{}, 1)
 	p := &b.Night.plan
-	raw, err := os.ReadFile(filepath.Join(b.Opts.Dir, NightlyFile))
+	raw, err := os.ReadFile(filepath.Join(b.Ledger.Opts.Dir, NightlyFile))
 	if err == nil {
 		err = json.Unmarshal(raw, p)
 	}
 	if err != nil && !errors.Is(err, fs.ErrNotExist) {
-		b.Log.Error("the settings of the nightly backup cannot be read, so the defaults apply", "err", err)
+		b.Ledger.Log.Error("the settings of the nightly backup cannot be read, so the defaults apply", "err", err)
 		*p = nightlyPlan{}
 	}
 	if p.Keep == 0 { // Nobody chose anything, or an earlier release had it turned off.
@@ -164,7 +164,7 @@ func (b *Upkeep) changeNightly(change func(*nightlyPlan)) error {
 	change(&next)
 	raw, err := json.MarshalIndent(next, "", " ")
 	if err == nil {
-		err = diskspace.AsFull(disk.WriteFile(filepath.Join(b.Opts.Dir, NightlyFile), raw))
+		err = diskspace.AsFull(disk.WriteFile(filepath.Join(b.Ledger.Opts.Dir, NightlyFile), raw))
 	}
 	if err == nil {
 		n.plan = next
@@ -205,9 +205,9 @@ func (b *Upkeep) NightlyTurn(ctx context.Context) {
 	}
 	a, p := *connected, b.nightlyPlan()
 	if err := a.TidyLocal(p.Name); err != nil {
-		b.Log.Warn("old archives stay on the box's own disk", "err", err)
+		b.Ledger.Log.Warn("old archives stay on the box's own disk", "err", err)
 	}
-	now, _ := b.Clock.Now()
+	now, _ := b.Ledger.Clock.Now()
 	hurried := b.Night.hurry.Swap(false)
 	if hurried { // A person may have changed the settings just now.
 		p = b.nightlyPlan()
@@ -232,7 +232,7 @@ func (b *Upkeep) nightIsOwed(p nightlyPlan, now int64) bool {
 	}
 	since, err := b.unprotectedSince()
 	if err != nil {
-		b.Log.Warn("the time of the last backup cannot be read, so one is made", "err", err)
+		b.Ledger.Log.Warn("the time of the last backup cannot be read, so one is made", "err", err)
 		return true
 	}
 	return since != 0 && since < p.night(now) || p.LocalProblem != nil
@@ -242,7 +242,7 @@ func (b *Upkeep) nightIsOwed(p nightlyPlan, now int64) bool {
 func (b *Upkeep) backUp(ctx context.Context, a Archivist, drive Drive, due bool) {
 	b.Night.running.Store(true)
 	defer b.Night.running.Store(false)
-	began, _ := b.Clock.Now()
+	began, _ := b.Ledger.Clock.Now()
 	var name string
 	var bytes int64
 	var failed, failedLocally error
@@ -257,7 +257,7 @@ func (b *Upkeep) backUp(ctx context.Context, a Archivist, drive Drive, due bool)
 	if ctx.Err() != nil { // the box stops: it is made after the next start
 		return
 	}
-	now, _ := b.Clock.Now()
+	now, _ := b.Ledger.Clock.Now()
 	err := b.changeNightly(func(p *nightlyPlan) {
 		p.Since, p.Tried = cmp.Or(p.Since, began), now
 		p.Problem, p.LocalProblem = targetText(failed), targetText(failedLocally)
@@ -269,18 +269,18 @@ func (b *Upkeep) backUp(ctx context.Context, a Archivist, drive Drive, due bool)
 		}
 	})
 	if err := errors.Join(failed, failedLocally, err); err != nil {
-		b.Log.Warn("the backup of the night failed", "err", err)
+		b.Ledger.Log.Warn("the backup of the night failed", "err", err)
 	}
 	ledger.Signal(b.copying.wake)
 	if err := b.WatchNightly(ctx); err != nil {
-		b.Log.Warn("nobody could be told how the backup of the night went", "err", err)
+		b.Ledger.Log.Warn("nobody could be told how the backup of the night went", "err", err)
 	}
 }
 
 // folderOf turns a plan's Where into a directory.
 func (b *Upkeep) folderOf(where string) string {
 	if where == LocalBackups {
-		return filepath.Join(b.Opts.Dir, LocalBackups)
+		return filepath.Join(b.Ledger.Opts.Dir, LocalBackups)
 	}
 	return where
 }

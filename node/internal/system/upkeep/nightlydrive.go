@@ -84,7 +84,7 @@ func (b *Upkeep) makeOnDrive(ctx context.Context, a Archivist, d Drive) (name st
 
 // sameDisk: a stick that lost its mount is a plain folder of the box's disk.
 func (b *Upkeep) sameDisk(dir string) (bool, error) {
-	data, err := os.Stat(b.Opts.Dir)
+	data, err := os.Stat(b.Ledger.Opts.Dir)
 	if err != nil {
 		return false, err
 	}

@@ -15,7 +15,7 @@ const mostKept = 400
 
 // Nightly says what was chosen and how it goes.
 func (b *Upkeep) Nightly(lang string) api.Nightly {
-	now, _ := b.Clock.Now()
+	now, _ := b.Ledger.Clock.Now()
 	p, l := b.nightlyPlan(), b.NightlyCheck()
 	return api.Nightly{
 		Dir:     p.Dir,
@@ -40,7 +40,7 @@ func (b *Upkeep) SetNightly(c policy.Caller, in api.NightlyInput) (api.Nightly, 
 	if err := b.checkNightly(in); err != nil {
 		return api.Nightly{}, err
 	}
-	now, _ := b.Clock.Now()
+	now, _ := b.Ledger.Clock.Now()
 	err := b.changeNightly(func(p *nightlyPlan) {
 		p.Dir, p.Hour, p.Keep, p.OwnDisk, p.Chosen = in.Dir, in.Hour, in.Keep, in.OwnDisk && in.Dir != "", now
 		p.Found, p.Problem = "", nil
@@ -48,7 +48,7 @@ func (b *Upkeep) SetNightly(c policy.Caller, in api.NightlyInput) (api.Nightly, 
 	if err == nil {
 		b.Night.hurry.Store(true)
 		ledger.Signal(b.Night.wake)
-		err = b.NoteFor(c.User, audit.Entry{Action: "backup_nightly", Result: "ok", Details: map[string]string{"directory": in.Dir}})
+		err = b.Ledger.AuditUser(c.User, audit.Entry{Action: "backup_nightly", Result: "ok", Details: map[string]string{"directory": in.Dir}})
 	}
 	return b.Nightly(c.Lang), err
 }
@@ -67,7 +67,7 @@ func (b *Upkeep) checkNightly(in api.NightlyInput) error {
 	if wrong.OrNil() != nil || in.Dir == "" {
 		return wrong.OrNil()
 	}
-	data, err := filepath.Abs(b.Opts.Dir)
+	data, err := filepath.Abs(b.Ledger.Opts.Dir)
 	if err != nil {
 		return err
 	}

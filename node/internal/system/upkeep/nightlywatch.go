@@ -21,21 +21,21 @@ const (
 // nightlyLate: a stick that hangs gives no error. A box that was off is not late, it
 // makes the archive now.
 func (b *Upkeep) nightlyLate(p nightlyPlan, now int64) bool {
-	return p.drive() != "" && now-max(p.Made, p.Chosen) > nightlyLate.Milliseconds() && time.Since(b.Lifecycle.Started) > nightlyLate
+	return p.drive() != "" && now-max(p.Made, p.Chosen) > nightlyLate.Milliseconds() && time.Since(b.Ledger.Lifecycle.Started) > nightlyLate
 }
 
 // unprotectedSince is the time of the last backup that counts, or else of the set-up or restore. It is 0 before the set-up.
 func (b *Upkeep) unprotectedSince() (int64, error) {
-	emergency := b.Policy.Load().Usernames[records.BreakGlassUser] // the last thing that a set-up makes
+	emergency := b.Ledger.Policy.Load().Usernames[records.BreakGlassUser] // the last thing that a set-up makes
 	if emergency.IsZero() {
 		return 0, nil
 	}
-	setUp, err := b.Record(emergency)
+	setUp, err := b.Ledger.Record(emergency)
 	if err != nil {
 		return 0, err
 	}
-	last, err := b.LastBackup()
-	restored, _ := b.RestorationOf()
+	last, err := b.Custody.LastBackup()
+	restored, _ := b.Ledger.RestorationOf()
 	return max(last, setUp.CreatedAt, restored.At), err
 }
 
@@ -46,7 +46,7 @@ func (b *Upkeep) dayWithoutBackup(p nightlyPlan, now int64) (bool, error) {
 	if p.drive() != "" || demo {
 		return false, nil
 	}
-	if p.Alarm == 0 && time.Since(b.Lifecycle.Started) < nightlyGrace { // A restart does not end an alarm.
+	if p.Alarm == 0 && time.Since(b.Ledger.Lifecycle.Started) < nightlyGrace { // A restart does not end an alarm.
 		return false, nil
 	}
 	since, err := b.unprotectedSince()
@@ -58,7 +58,7 @@ func (b *Upkeep) dayWithoutBackup(p nightlyPlan, now int64) (bool, error) {
 func (b *Upkeep) WatchNightly(ctx context.Context) error {
 	b.Night.Watching.Lock()
 	defer b.Night.Watching.Unlock()
-	now, _ := b.Clock.Now()
+	now, _ := b.Ledger.Clock.Now()
 	p := b.nightlyPlan()
 	round := int64(0)
 	missed, err := b.dayWithoutBackup(p, now)
@@ -68,7 +68,7 @@ func (b *Upkeep) WatchNightly(ctx context.Context) error {
 	if p.Problem != nil || b.nightlyLate(p, now) || missed {
 		round = p.night(now)
 	}
-	if b.Organisation() == "" || round == p.Alarm {
+	if b.Ledger.Organisation() == "" || round == p.Alarm {
 		return nil
 	}
 	if p.Alarm != 0 {
@@ -77,7 +77,7 @@ func (b *Upkeep) WatchNightly(ctx context.Context) error {
 		}
 	}
 	if round != 0 {
-		if err := b.Raise(ctx, nightlyAlarm(b, round)); err != nil {
+		if err := b.Matters.RaiseAlarm(ctx, nightlyAlarm(b, round)); err != nil {
 			return err
 		}
 	}
@@ -87,14 +87,14 @@ func (b *Upkeep) WatchNightly(ctx context.Context) error {
 // nightlyAlarm stands in the bar and does not ring: nobody can do anything
 // about a stick at two in the morning.
 func nightlyAlarm(b *Upkeep, round int64) matter.Alarm {
-	return matter.Alarm{Reason: "backup", Level: 3, Round: round, Target: b.Organisation()}
+	return matter.Alarm{Reason: "backup", Level: 3, Round: round, Target: b.Ledger.Organisation()}
 }
 
 // clearAlarm ends an alarm whose cause is gone, unless people did.
 func (b *Upkeep) clearAlarm(ctx context.Context, a matter.Alarm) error {
-	_, err := b.StepWith(
+	_, err := b.Matters.StepWith(
 		ctx,
-		b.BoxCallerFor(cmp.Or(a.For, b.Organisation())),
+		b.Ledger.SystemCaller(cmp.Or(a.For, b.Ledger.Organisation())),
 		a.ID(),
 		"clear",
 		"",
@@ -105,7 +105,7 @@ func (b *Upkeep) clearAlarm(ctx context.Context, a matter.Alarm) error {
 	if errors.As(err, &refusal) || errors.Is(err, errs.ErrNotFound) {
 		return nil
 	}
-	b.Hurry()
+	b.Ledger.Hurry()
 	return err
 }
 
@@ -114,7 +114,7 @@ func (b *Upkeep) NightlyWell() bool { return b.NightlyCheck().OK }
 
 // nightlyLine: who has no organisation yet is still being set up.
 func (b *Upkeep) nightlyLine() []health.Check {
-	if b.Organisation() == "" || b.IsTrial() {
+	if b.Ledger.Organisation() == "" || b.Ledger.IsTrial() {
 		return nil
 	}
 	return []health.Check{b.NightlyCheck()}
@@ -136,7 +136,7 @@ func (b *Upkeep) NightlyCheck() health.Check {
 			return health.Check{Name: "backup", Text: *why}
 		}
 	}
-	now, _ := b.Clock.Now()
+	now, _ := b.Ledger.Clock.Now()
 	p := b.nightlyPlan()
 	var l health.Check
 	switch {
@@ -182,7 +182,7 @@ func (b *Upkeep) withDrive(p nightlyPlan, now int64) health.Check {
 
 // withoutDrive is well only while archives leave the disk day by day: to the county, or by somebody's own means.
 func (b *Upkeep) withoutDrive(p nightlyPlan, now int64) health.Check {
-	last, err := b.LastBackup()
+	last, err := b.Custody.LastBackup()
 	l := health.Check{OK: err == nil && now-last < nightlyLate.Milliseconds(),
 		Text: health.Say("每夜 %d 点备份到本机硬盘", "every night at %d to the box's own disk", p.Hour)}
 	if b.hasCountyElsewhere() {

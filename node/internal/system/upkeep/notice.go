@@ -6,7 +6,7 @@ import (
 )
 
 func (b *Upkeep) SheetCheck() []health.Check {
-	if !b.LacksSheet() {
+	if !b.Views.LacksSheet() {
 		return nil
 	}
 	return []health.Check{{Name: "sheet", OK: false, Text: view.NoSheet}}

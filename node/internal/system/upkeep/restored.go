@@ -46,10 +46,10 @@ type RestoreAnswer struct {
 var reviewers = route.Right{Permission: "restore_review", Who: []string{domain.RoleSystemAdmin, domain.RoleSecurityAdmin}}
 
 func (b *Upkeep) joinRestored() {
-	b.ViewHooks.Revivable = append([]view.Revivable{{ID: "accounts", List: b.accountsBefore}}, b.ViewHooks.Revivable...)
-	b.Added.Health = append(b.Added.Health, b.restoredLine)
-	b.Added.Jobs.Add(jobs.Job{Name: "restore.alarm", Every: nightlyLook, Run: b.raiseRestored})
-	b.Routes = append(b.Routes,
+	b.Views.ViewHooks.Revivable = append([]view.Revivable{{ID: "accounts", List: b.accountsBefore}}, b.Views.ViewHooks.Revivable...)
+	b.Ledger.Added.Health = append(b.Ledger.Added.Health, b.restoredLine)
+	b.Ledger.Added.Jobs.Add(jobs.Job{Name: "restore.alarm", Every: nightlyLook, Run: b.raiseRestored})
+	b.Views.Routes = append(b.Views.Routes,
 		route.New(route.Route{Right: reviewers, Method: route.Get, Path: "/restore-review", ID: "getRestoreReview",
 			Summary: "What is missing since a restore, and what may have come back"},
 			func(c *route.Call, _ route.None) (RestoreReview, error) { return b.ReviewRestore(c.Caller.Lang) }),
@@ -64,23 +64,23 @@ func (b *Upkeep) joinRestored() {
 }
 
 func (b *Upkeep) raiseRestored(ctx context.Context) error {
-	r, open := b.Unreviewed()
-	if !open || b.InCounty() { // There the inbox raises it.
+	r, open := b.Ledger.Unreviewed()
+	if !open || b.Ledger.InCounty() { // There the inbox raises it.
 		return nil
 	}
-	alarm := b.RestoredAlarm(r)
-	if _, err := b.Record(alarm.ID()); !errors.Is(err, errs.ErrNotFound) {
+	alarm := b.Views.RestoredAlarm(r)
+	if _, err := b.Ledger.Record(alarm.ID()); !errors.Is(err, errs.ErrNotFound) {
 		return err
 	}
-	return b.Raise(ctx, alarm)
+	return b.Matters.RaiseAlarm(ctx, alarm)
 }
 
 func (b *Upkeep) restoredLine() []health.Check {
-	r, open := b.Unreviewed()
+	r, open := b.Ledger.Unreviewed()
 	if !open {
 		return nil
 	}
-	line := health.Check{Name: "restored", Text: b.RestoredText(r)}
+	line := health.Check{Name: "restored", Text: b.Views.RestoredText(r)}
 	line.Add(health.Say("。请系统管理员在“运行状态”页逐项核对", " The system administrator goes through the list on the page Health."))
 	return []health.Check{line}
 }
@@ -88,14 +88,14 @@ func (b *Upkeep) restoredLine() []health.Check {
 // ReviewRestore lists what may have come back. Once the question is answered, it leaves out what that was about.
 func (b *Upkeep) ReviewRestore(lang string) (RestoreReview, error) {
 	out := RestoreReview{Revived: []RevivedAccess{}}
-	r, open := b.Unreviewed()
+	r, open := b.Ledger.Unreviewed()
 	if !open {
 		return out, nil
 	}
-	out.Open, out.Text, out.BackupAt, out.Gap = true, b.RestoredText(r).In(lang), r.Backup, r.Gap()
-	confirmed := b.Confirmation()
-	out.OldSheet, out.CaughtUp = b.ID.Recipient() == r.Recipient, confirmed.CaughtUp
-	for _, kind := range b.ViewHooks.Revivable {
+	out.Open, out.Text, out.BackupAt, out.Gap = true, b.Views.RestoredText(r).In(lang), r.Backup, r.Gap()
+	confirmed := b.Views.Confirmation()
+	out.OldSheet, out.CaughtUp = b.Ledger.ID.Recipient() == r.Recipient, confirmed.CaughtUp
+	for _, kind := range b.Views.ViewHooks.Revivable {
 		asked := kind.Revoke != nil
 		if asked && confirmed.Answered {
 			continue
@@ -121,7 +121,7 @@ func (b *Upkeep) AnswerRestore(ctx context.Context, by policy.Caller, address st
 	if err != nil {
 		return err
 	}
-	if !review.Open || b.Confirmation().Answered {
+	if !review.Open || b.Views.Confirmation().Answered {
 		return errs.Wrong("revoke", "answered", "现在没有要确认的内容。要吊销密钥或移除大屏，请到各自的页面办理",
 			"There is nothing to confirm now. Revoke a key or remove a display on its own page.")
 	}
@@ -138,8 +138,8 @@ func (b *Upkeep) AnswerRestore(ctx context.Context, by policy.Caller, address st
 		}
 	}
 	for _, id := range revoked {
-		at := slices.IndexFunc(b.ViewHooks.Revivable, func(kind view.Revivable) bool { return kind.ID == kindOf[id] })
-		if err := b.ViewHooks.Revivable[at].Revoke(ctx, by, id); err != nil {
+		at := slices.IndexFunc(b.Views.ViewHooks.Revivable, func(kind view.Revivable) bool { return kind.ID == kindOf[id] })
+		if err := b.Views.ViewHooks.Revivable[at].Revoke(ctx, by, id); err != nil {
 			return err
 		}
 	}
@@ -147,40 +147,40 @@ func (b *Upkeep) AnswerRestore(ctx context.Context, by policy.Caller, address st
 	if len(revoked) > 0 {
 		entry.Details = map[string]string{"revoked": strings.Join(revoked, " ")}
 	}
-	if err := b.NoteFor(by.User, entry); err != nil {
+	if err := b.Ledger.AuditUser(by.User, entry); err != nil {
 		return err
 	}
-	return b.Confirm(func(c *view.Confirmation) { c.Answered = true })
+	return b.Views.Confirm(func(c *view.Confirmation) { c.Answered = true })
 }
 
 func (b *Upkeep) accountsBefore(before int64) (all []view.Access, err error) {
-	p := b.Policy.Load()
-	for _, id := range p.People(b.Organisation()) {
+	p := b.Ledger.Policy.Load()
+	for _, id := range p.People(b.Ledger.Organisation()) {
 		account := p.Accounts[id]
 		if !account.Active() || account.Username == records.BreakGlassUser {
 			continue
 		}
-		r, err := b.Record(id)
+		r, err := b.Ledger.Record(id)
 		if err != nil {
 			return nil, err
 		}
 		if r.CreatedAt < before {
-			all = append(all, b.AccessOf(account))
+			all = append(all, b.Views.AccessOf(account))
 		}
 	}
 	return all, nil
 }
 
 func (b *Upkeep) finishReview(c *route.Call, _ route.None) (route.None, error) {
-	r, open := b.Unreviewed()
+	r, open := b.Ledger.Unreviewed()
 	if !open {
 		return route.None{}, nil
 	}
 	entry := audit.Entry{Action: "restore_reviewed", Result: "ok", Address: c.Address()}
-	if err := errors.Join(b.clearAlarm(c.Context, b.RestoredAlarm(r)), b.NoteFor(c.Caller.User, entry)); err != nil {
+	if err := errors.Join(b.clearAlarm(c.Context, b.Views.RestoredAlarm(r)), b.Ledger.AuditUser(c.Caller.User, entry)); err != nil {
 		return route.None{}, err
 	}
-	if err := b.MarkReviewed(); err != nil {
+	if err := b.Ledger.MarkReviewed(); err != nil {
 		return route.None{}, err
 	}
 	// The newest archive still has what was revoked just now. A box that can make none says so on the page Health.

@@ -30,9 +30,9 @@ type Part struct {
 // newest answered group, audit, attachments, and the kept buckets of local.db. Store and index are derived from
 // it. The box works on meanwhile, only erasing waits; release frees the files.
 func (b *Upkeep) Snapshot() (parts []Part, release func() error, err error) {
-	b.Storage.Archives.RLock() // nothing is erased until the snapshot is written
-	done := sync.OnceFunc(b.Storage.Archives.RUnlock)
-	exported := filepath.Join(b.Spool(), "backup-"+rand.Text()) // A start empties the spool.
+	b.Ledger.Storage.Archives.RLock() // nothing is erased until the snapshot is written
+	done := sync.OnceFunc(b.Ledger.Storage.Archives.RUnlock)
+	exported := filepath.Join(b.Files.TempDir(), "backup-"+rand.Text()) // A start empties the spool.
 	var open []*os.File
 	release = func() error {
 		defer done()
@@ -51,17 +51,17 @@ func (b *Upkeep) Snapshot() (parts []Part, release func() error, err error) {
 	parts, err = b.keptParts(exported)
 	b.keptMissing.Store(err != nil)
 	if err != nil { // On a full or damaged disk the records need their backup most.
-		b.Log.Error("this backup has the records but not the kept buckets of local.db", "err", err)
+		b.Ledger.Log.Error("this backup has the records but not the kept buckets of local.db", "err", err)
 		parts, err = nil, os.RemoveAll(exported)
 	}
 	if err != nil {
 		return nil, release, err
 	}
-	b.Storage.Segments.Lock() // segments stay where they are until they are open
-	defer b.Storage.Segments.Unlock()
-	segment, end := b.Storage.Journal.End()
+	b.Ledger.Storage.Segments.Lock() // segments stay where they are until they are open
+	defer b.Ledger.Storage.Segments.Unlock()
+	segment, end := b.Ledger.Storage.Journal.End()
 	for _, dir := range []string{"identity", "county", "history", "journal", "audit", "blobs", records.WallDir, records.LevelFile} {
-		err := filepath.WalkDir(filepath.Join(b.Opts.Dir, dir), func(path string, d fs.DirEntry, err error) error {
+		err := filepath.WalkDir(filepath.Join(b.Ledger.Opts.Dir, dir), func(path string, d fs.DirEntry, err error) error {
 			if errors.Is(err, fs.ErrNotExist) {
 				return nil
 			}
@@ -96,7 +96,7 @@ func (b *Upkeep) keptParts(dir string) (parts []Part, err error) {
 	if err := os.MkdirAll(dir, 0o700); err != nil {
 		return nil, err
 	}
-	if err := localdb.Export(b.KV, b.ID.BoxKey(), b.Opts.Dir, dir); err != nil {
+	if err := localdb.Export(b.Ledger.KV, b.Ledger.ID.BoxKey(), b.Ledger.Opts.Dir, dir); err != nil {
 		return nil, fmt.Errorf("copying the kept buckets of local.db: %w", err)
 	}
 	exported := os.DirFS(dir)
@@ -120,13 +120,13 @@ var promises = []string{"raft.promises", "raft.log", "snapshot"}
 // part describes a file. Attachments never change and are many, so they are
 // opened when they are read.
 func (b *Upkeep) part(dir, path string) (Part, *os.File, error) {
-	name, err := filepath.Rel(b.Opts.Dir, path)
+	name, err := filepath.Rel(b.Ledger.Opts.Dir, path)
 	if err != nil {
 		return Part{}, nil, err
 	}
 	p := Part{Name: filepath.ToSlash(name)}
 	if dir == "identity" || dir == "county" { // they are replaced as a whole
-		body, err := b.ID.ReadFile(path)
+		body, err := b.Ledger.ID.ReadFile(path)
 		p.Size = int64(len(body))
 		p.Open = func() (io.ReadCloser, error) { return io.NopCloser(bytes.NewReader(body)), nil }
 		return p, nil, err
@@ -150,4 +150,4 @@ func (b *Upkeep) part(dir, path string) (Part, *os.File, error) {
 
 // Recipient is the public half of the emergency sheet's key, "" for a box
 // without one.
-func (b *Upkeep) Recipient() string { return b.ID.Recipient() }
+func (b *Upkeep) Recipient() string { return b.Ledger.ID.Recipient() }

@@ -36,7 +36,7 @@ var ErrNoStick = errors.New("service: not a file of this county's relay")
 
 // SealForCounty begins a file that every box of the county can open.
 func (b *Upkeep) SealForCounty(out io.Writer, what Stick) (*seal.BlobWriter, error) {
-	m := b.Policy.Load().Members
+	m := b.Ledger.Policy.Load().Members
 	if m == nil {
 		return nil, errs.ErrNoCounty
 	}
@@ -87,9 +87,9 @@ func (b *Upkeep) OpenFromCounty(in io.Reader) (plain io.Reader, what Stick, err 
 }
 
 func (b *Upkeep) unwrapOwn(wrapped []byte) (seal.Key, bool) {
-	newest, _ := b.ID.Keys(b.Organisation())
+	newest, _ := b.Ledger.ID.Keys(b.Ledger.Organisation())
 	for version := newest.Version; version > 0; version-- {
-		if keys, ok := b.ID.KeysVersion(b.Organisation(), version); ok {
+		if keys, ok := b.Ledger.ID.KeysVersion(b.Ledger.Organisation(), version); ok {
 			if key, err := seal.OpenWith(keys.Private, wrapped, []byte(stickLabel)); err == nil && len(key) == len(seal.Key{}) {
 				return seal.Key(key), true
 			}

@@ -15,8 +15,8 @@ import (
 
 // holdClock is the background work.
 func (b *Upkeep) holdClock(ctx context.Context) error {
-	if b.Clock.Due() {
-		b.Clock.Ask(ctx)
+	if b.Ledger.Clock.Due() {
+		b.Ledger.Clock.Ask(ctx)
 	}
 	return nil
 }
@@ -24,17 +24,17 @@ func (b *Upkeep) holdClock(ctx context.Context) error {
 // ProbeClock measures a server that somebody thinks of choosing, before the
 // box is founded; the code of the terminal is asked for.
 func (b *Upkeep) ProbeClock(ctx context.Context, in api.ClockProbe) (api.ClockMeasure, error) {
-	if !b.SetupNeeded() {
+	if !b.Ledger.SetupNeeded() {
 		return api.ClockMeasure{}, errs.ErrState
 	}
-	if err := b.CheckSetupCode(in.Code); err != nil {
+	if err := b.Matters.CheckSetupCode(in.Code); err != nil {
 		return api.ClockMeasure{}, err
 	}
 	var wrong errs.InputError
 	if timesource.CheckSource(&wrong, timesource.SourceServer, in.Server); wrong.OrNil() != nil {
 		return api.ClockMeasure{}, &wrong
 	}
-	m, problem, _ := timesource.Measure(ctx, b.Dialer(), in.Server, b.Clock.Clock)
+	m, problem, _ := timesource.Measure(ctx, b.Ledger.Dialer(), in.Server, b.Ledger.Clock.Clock)
 	if m == nil {
 		wrong.Add("time_server", "no_answer", problem.ZH, problem.EN)
 		return api.ClockMeasure{}, &wrong
@@ -51,7 +51,7 @@ func (b *Upkeep) SetClock(ctx context.Context, c policy.Caller, in api.ClockInpu
 	if err := b.chooseSource(ctx, in); err != nil {
 		return api.ClockState{}, err
 	}
-	return b.ClockState(c.Lang), b.NoteFor(c.User, audit.Entry{Action: "set_time_source", Result: "ok", Details: b.sourceDetails(in)})
+	return b.ClockState(c.Lang), b.Ledger.AuditUser(c.User, audit.Entry{Action: "set_time_source", Result: "ok", Details: b.sourceDetails(in)})
 }
 
 // sourceDetails are what the audit keeps of a choice; the browser's time is
@@ -62,7 +62,7 @@ func (b *Upkeep) sourceDetails(in api.ClockInput) map[string]string {
 		details["server"] = in.Server
 	}
 	if in.Compared && in.BrowserTime > 0 {
-		now, _ := b.Clock.Now()
+		now, _ := b.Ledger.Clock.Now()
 		details["browser"] = fmt.Sprintf("%+d ms", in.BrowserTime-now)
 	}
 	return details
@@ -76,36 +76,36 @@ func (b *Upkeep) FoundClock(ctx context.Context, in api.ClockInput) error {
 	}
 	s := b.ClockState("zh")
 	if s.Measured == nil || !timesource.Far(s.Measured, timesource.TooFar) {
-		return b.Note(audit.Entry{Action: "set_time_source", Result: "ok", Address: records.Terminal, Details: b.sourceDetails(in)})
+		return b.Ledger.AuditSystem(audit.Entry{Action: "set_time_source", Result: "ok", Address: records.Terminal, Details: b.sourceDetails(in)})
 	}
 	var wrong errs.InputError
-	l := b.Clock.Measured(s.Measured)
+	l := b.Ledger.Clock.Measured(s.Measured)
 	wrong.Add("time_checked", "clock_far", l.ZH, l.EN)
 	return &wrong
 }
 
 // chooseSource keeps the choice and measures at once, unless the box is open for a command alone.
 func (b *Upkeep) chooseSource(ctx context.Context, in api.ClockInput) error {
-	k := b.Clock
+	k := b.Ledger.Clock
 	if in.Source == timesource.SourceOwn {
 		in.Server = ""
-	} else if err := b.Dialer().Refusal(); err != nil {
+	} else if err := b.Ledger.Dialer().Refusal(); err != nil {
 		return err
 	}
 	if in.Server == "" || in.Server != string(b.countyClock.Value()) { // Who only compares the clock goes on following the county.
-		if err := b.ID.SetExtra(map[string]string{timesource.ExtraSource: in.Source, timesource.ExtraServer: in.Server}); err != nil {
+		if err := b.Ledger.ID.SetExtra(map[string]string{timesource.ExtraSource: in.Source, timesource.ExtraServer: in.Server}); err != nil {
 			return err
 		}
-		if err := errors.Join(b.countyClock.Saved(ctx, b.Organisation()), b.useTimeSource()); err != nil {
+		if err := errors.Join(b.countyClock.Saved(ctx, b.Ledger.Organisation()), b.useTimeSource()); err != nil {
 			return err
 		}
 	}
 	if in.Compared {
-		if err := k.Compare(b.ID.SetExtra); err != nil {
+		if err := k.Compare(b.Ledger.ID.SetExtra); err != nil {
 			return err
 		}
 	}
-	if !b.Opts.Offline {
+	if !b.Ledger.Opts.Offline {
 		k.Ask(ctx)
 	}
 	return nil
@@ -113,7 +113,7 @@ func (b *Upkeep) chooseSource(ctx context.Context, in api.ClockInput) error {
 
 // ClockState is what administration and health say of the clock.
 func (b *Upkeep) ClockState(lang string) api.ClockState {
-	k := b.Clock
+	k := b.Ledger.Clock
 	now, q := k.Now()
 	l := k.Check(now, q)
 	k.Mu.Lock()

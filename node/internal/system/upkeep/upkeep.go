@@ -8,15 +8,24 @@ import (
 	"github.com/fengqiao/fengqiao/node/api"
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/core/countywide"
+	"github.com/fengqiao/fengqiao/node/internal/core/custody"
+	"github.com/fengqiao/fengqiao/node/internal/core/files"
 	"github.com/fengqiao/fengqiao/node/internal/core/jobs"
 	"github.com/fengqiao/fengqiao/node/internal/core/ledger"
+	"github.com/fengqiao/fengqiao/node/internal/core/lookup"
+	"github.com/fengqiao/fengqiao/node/internal/core/matter"
 	"github.com/fengqiao/fengqiao/node/internal/core/route"
 	"github.com/fengqiao/fengqiao/node/internal/core/view"
 )
 
 // Upkeep looks after the box.
 type Upkeep struct {
-	*view.Views
+	Ledger  *ledger.Ledger
+	Lookup  *lookup.Lookup
+	Custody *custody.Custody
+	Files   *files.Files
+	Matters *matter.Matters
+	Views   *view.Views
 
 	Night Nightly
 	// The command line changes these two settings as well as their pages.
@@ -35,37 +44,37 @@ type Upkeep struct {
 }
 
 // New stands on the layer below, and adds its work there.
-func New(below *view.Views) *Upkeep {
-	b := &Upkeep{Views: below}
+func New(core *view.Views) *Upkeep {
+	b := &Upkeep{Ledger: core.Ledger, Lookup: core.Lookup, Custody: core.Custody, Files: core.Files, Matters: core.Matters, Views: core}
 	b.prepare()
 	return b
 }
 
 func (b *Upkeep) prepare() {
-	b.Added.Loads = append(b.Added.Loads, b.loadNightly, b.loadSure)
-	b.Added.Lists = append(b.Added.Lists, ledger.Lists{Part: "upkeep", Version: 1, Of: listsOfUnsure, Feeds: hasUnsure})
-	b.StepHooks.Due = append(b.StepHooks.Due, b.dateUnsure)
-	b.Added.Health = append(b.Added.Health, b.CertificateCheck, b.SheetCheck, b.nightlyLine, b.recoveryLine, b.atRestLines)
-	b.Added.Jobs.Add(
+	b.Ledger.Added.Loads = append(b.Ledger.Added.Loads, b.loadNightly, b.loadSure)
+	b.Ledger.Added.Lists = append(b.Ledger.Added.Lists, ledger.Lists{Part: "upkeep", Version: 1, Of: listsOfUnsure, Feeds: hasUnsure})
+	b.Matters.StepHooks.Due = append(b.Matters.StepHooks.Due, b.dateUnsure)
+	b.Ledger.Added.Health = append(b.Ledger.Added.Health, b.CertificateCheck, b.SheetCheck, b.nightlyLine, b.recoveryLine, b.atRestLines)
+	b.Ledger.Added.Jobs.Add(
 		jobs.Job{Name: "clock.check", Every: ledger.TendEvery, Run: b.holdClock},
 		jobs.Job{Name: "backup.watch", Every: nightlyLook, Run: b.WatchNightly},
 	)
-	b.ViewHooks.Inbox = append(b.ViewHooks.Inbox,
+	b.Views.ViewHooks.Inbox = append(b.Views.ViewHooks.Inbox,
 		view.InboxSource{ID: "clock", Title: domain.Text{ZH: "时钟", EN: "Clock"}, Who: route.Desk.Who, Read: b.clockRows},
 		view.InboxSource{ID: "level", Title: domain.Text{ZH: "规则级别", EN: "Rules level"}, Who: []string{domain.RoleSystemAdmin},
 			Read: b.levelRows})
-	b.ViewHooks.BackupFails = func() bool { return b.nightlyPlan().Alarm != 0 }
-	b.ViewHooks.Inbox = append(b.ViewHooks.Inbox,
+	b.Views.ViewHooks.BackupFails = func() bool { return b.nightlyPlan().Alarm != 0 }
+	b.Views.ViewHooks.Inbox = append(b.Views.ViewHooks.Inbox,
 		view.Endings(domain.Text{ZH: "证书和工作日历", EN: "Certificates and the calendar"}, view.AdminsAndLeaders, b.endings))
-	b.countyClock = b.Shared.Add(b.countyTimeServer())
-	b.Added.Loads = append(b.Added.Loads, b.useTimeSource)
-	b.Routes = append(b.Routes, b.countyClock.Routes()...)
+	b.countyClock = b.Views.Shared.Add(b.countyTimeServer())
+	b.Ledger.Added.Loads = append(b.Ledger.Added.Loads, b.useTimeSource)
+	b.Views.Routes = append(b.Views.Routes, b.countyClock.Routes()...)
 	b.joinRestored()
 	b.joinCountyCopy()
 	b.joinAuditCopy()
 	b.joinSyslog()
-	b.Added.Health = append(b.Added.Health, b.integrityLine)
-	b.Routes = append(b.Routes, b.firstRestoreRoutes()...)
-	b.Routes = append(b.Routes, b.routes()...)
-	b.Routes = append(b.Routes, b.auditRoutes()...)
+	b.Ledger.Added.Health = append(b.Ledger.Added.Health, b.integrityLine)
+	b.Views.Routes = append(b.Views.Routes, b.firstRestoreRoutes()...)
+	b.Views.Routes = append(b.Views.Routes, b.routes()...)
+	b.Views.Routes = append(b.Views.Routes, b.auditRoutes()...)
 }

@@ -29,13 +29,13 @@ const writesWindow = 5_000
 
 func (b *Upkeep) writes(ctx context.Context, c policy.Caller, f audit.Filter, cursor string) (api.AuditPage, error) {
 	out := api.AuditPage{Items: []api.AuditEntry{}}
-	if err := b.Settled(ctx); err != nil {
+	if err := b.Ledger.Sync(ctx); err != nil {
 		return out, err
 	}
-	v, next := b.Viewer(c), b.writesCursor(cursor)
+	v, next := b.Views.For(c), b.writesCursor(cursor)
 	var searchedTo int64
 	for read := 0; read < writesWindow; read += view.WritesPage {
-		rows, err := b.Store.VerdictsBefore(next, view.WritesPage)
+		rows, err := b.Ledger.Store.VerdictsBefore(next, view.WritesPage)
 		if err = cmp.Or(err, ctx.Err()); err != nil {
 			return out, err
 		}
@@ -76,12 +76,12 @@ func writeMatches(f audit.Filter, e api.AuditEntry) bool {
 
 // writesCursor reads incarnation.seq; anything else begins with the newest.
 func (b *Upkeep) writesCursor(cursor string) envelope.OpID {
-	id := envelope.OpID{Origin: b.ID.Origin()}
+	id := envelope.OpID{Origin: b.Ledger.ID.Origin()}
 	inc, seq, _ := strings.Cut(cursor, ".")
 	incarnation, err1 := strconv.ParseUint(inc, 10, 32)
 	n, err2 := strconv.ParseUint(seq, 10, 64)
 	if err1 != nil || err2 != nil {
-		id.Incarnation, id.Seq = b.ID.Incarnation(), math.MaxUint64
+		id.Incarnation, id.Seq = b.Ledger.ID.Incarnation(), math.MaxUint64
 		return id
 	}
 	id.Incarnation, id.Seq = uint32(incarnation), n

@@ -155,7 +155,7 @@ func (b *Box) Advance(d time.Duration) {
 // RunUntilIdle runs the jobs that are due or were woken, until none is. An error of any job fails the test.
 func (b *Box) RunUntilIdle() {
 	b.T.Helper()
-	if err := b.Added.Jobs.RunUntilIdle(b.running); err != nil {
+	if err := b.Ledger.Added.Jobs.RunUntilIdle(b.running); err != nil {
 		b.T.Fatal(err)
 	}
 }
@@ -170,12 +170,12 @@ func (b *Box) TakeIn(c service.Caller, fields map[string]any) (*domain.Record, e
 func (b *Box) Verify() {
 	b.T.Helper()
 	ctx := context.Background()
-	b.Flow.Deriving.Lock()
-	defer b.Flow.Deriving.Unlock()
-	if err := b.CarriedIn(ctx); err != nil {
+	b.Ledger.Flow.Deriving.Lock()
+	defer b.Ledger.Flow.Deriving.Unlock()
+	if err := b.Ledger.CarriedIn(ctx); err != nil {
 		b.T.Fatal(err)
 	}
-	report, err := b.Store.Check(ctx, b.Derive, nil)
+	report, err := b.Ledger.Store.Check(ctx, b.Ledger.Derive, nil)
 	if err := errors.Join(err, b.System.Upkeep.CheckOrder(ctx)); err != nil || len(report.Problems) > 0 {
 		b.T.Fatalf("the store is inconsistent: %v %v", err, report.Problems)
 	}

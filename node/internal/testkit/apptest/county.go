@@ -47,14 +47,14 @@ func (c *County) members() (all []*custody.Custody) {
 // RaiseLevel brings the newest rules level into force.
 func (c *County) RaiseLevel() {
 	for _, b := range c.boxes {
-		b.ConnectLevel(func() uint16 { return envelope.Level })
+		b.Ledger.ConnectLevel(func() uint16 { return envelope.Level })
 	}
 }
 
 // Send puts all that one box wrote as a member into the log. No box applies it yet.
 func (c *County) Send(b *Box) {
 	c.t.Helper()
-	for c.Propose(b.Custody, b.ID.Incarnation(), 50) > 0 {
+	for c.Propose(b.Custody, b.Ledger.ID.Incarnation(), 50) > 0 {
 	}
 }
 

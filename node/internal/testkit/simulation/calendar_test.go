@@ -49,8 +49,8 @@ func (w *world) cardsAreDue(m *matter) {
 		return
 	}
 	b := w.box(r.Custodian)
-	def, _ := b.Policy.Load().Definition(r.Definition)
-	deadlines, err := b.Deadlines(b.Policy.Load(), def, r)
+	def, _ := b.Ledger.Policy.Load().Definition(r.Definition)
+	deadlines, err := b.Ledger.Deadlines(b.Ledger.Policy.Load(), def, r)
 	w.check(err)
 	for _, card := range r.CardsInForce() {
 		d := first(deadlines, func(d policy.Deadline) bool { return d.Clock == card.Clock && d.Round == card.Round })

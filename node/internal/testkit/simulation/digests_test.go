@@ -62,7 +62,7 @@ func (w *world) rejectedWordingStaysHome(m *matter) {
 	}
 	owner := w.box(m.record().Custodian)
 	for _, digest := range m.digestsAt(owner) {
-		said, err := owner.PlainValues(digest, "facts")
+		said, err := owner.Lookup.PlainValues(digest, "facts")
 		w.check(err)
 		isNew := !slices.Contains(m.digest.judged, digest.ID)
 		if isNew {
@@ -83,10 +83,10 @@ func (w *world) rejectedWordingStaysHome(m *matter) {
 }
 
 func (m *matter) digestsAt(b *box) (digests []*domain.Record) {
-	hits, err := b.Store.Scan(records.KeyOf("c", m.record().Custodian, records.KindDigest), nil, false, 1000)
+	hits, err := b.Ledger.Store.Scan(records.KeyOf("c", m.record().Custodian, records.KindDigest), nil, false, 1000)
 	m.w.check(err)
 	for _, hit := range hits {
-		r, err := b.Record(hit.ID)
+		r, err := b.Ledger.Record(hit.ID)
 		m.w.check(err)
 		if origin, _ := records.Origin(r); origin.String() == m.id {
 			digests = append(digests, r)

@@ -69,10 +69,10 @@ func TestErasureReachesAReceiptWhoseMarkWasCleared(t *testing.T) {
 		}
 		w.playAll(t, "citizen report m1")
 		a := w.box("A")
-		guards := a.StepHooks.Steps
-		a.StepHooks.Steps = nil // Earlier releases accept this step.
+		guards := a.Matters.StepHooks.Steps
+		a.Matters.StepHooks.Steps = nil // Earlier releases accept this step.
 		w.playAll(t, "a.duty amend m1 followed=false")
-		a.StepHooks.Steps = guards
+		a.Matters.StepHooks.Steps = guards
 		if !shows() || w.matter("m1").record().Open["followed"] == true {
 			t.Fatal("the mark should be cleared while the receipt shows the report")
 		}

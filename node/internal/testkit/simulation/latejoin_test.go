@@ -30,7 +30,7 @@ func (b *box) unit(suffix string) string {
 	if b.code != latecomer.Code {
 		return b.code + suffix
 	}
-	return policy.Resolve(b.Policy.Load(), b.code, typedCode(suffix))
+	return policy.Resolve(b.Ledger.Policy.Load(), b.code, typedCode(suffix))
 }
 
 // pilot sets D up to work alone. B gives a station the code of D's committee.
@@ -70,7 +70,7 @@ func (w *world) pilot() bool {
 // joinLate brings D into the county with all its work.
 func (w *world) joinLate() bool {
 	b := w.box("D")
-	if b == nil || b.InCounty() || !w.whole() {
+	if b == nil || b.Ledger.InCounty() || !w.whole() {
 		return false
 	}
 	_, err := w.box("C").ImportDivisions(w.t.Context(), []lists.Division{latecomer})
@@ -84,7 +84,7 @@ func (w *world) joinLate() bool {
 		w.symbols[b.unit(suffix)] = symbol
 	}
 	for _, p := range w.staff(b) {
-		p.org = policy.Resolve(b.Policy.Load(), b.code, p.org)
+		p.org = policy.Resolve(b.Ledger.Policy.Load(), b.code, p.org)
 	}
 	return true
 }

@@ -43,7 +43,7 @@ func (w *world) pagesAgree() {
 // no accused. The figures leave it out, but the wall's stored counters are derived from the bare record, and count it.
 func (w *world) hasPartOfAccusation() bool {
 	return slices.ContainsFunc(w.matters, func(m *matter) bool {
-		r, err := w.box(m.record().Custodian).Record(m.record().ID)
+		r, err := w.box(m.record().Custodian).Ledger.Record(m.record().ID)
 		w.check(err)
 		return m.isOpen() && domain.Accuses(m.kind, r) && (!domain.Accuses(m.kind, r.Bare()) || !domain.AsksAccused(m.kind))
 	})

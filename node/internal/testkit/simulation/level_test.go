@@ -17,8 +17,8 @@ import (
 // Members implements raising.County.
 func (b *box) Members() (all []raising.Member) {
 	for _, other := range b.w.boxes {
-		if isCounty := other.name == "C"; other.InCounty() {
-			all = append(all, raising.Member{Origin: other.ID.Origin(), Organisation: other.code, Upgraded: true,
+		if isCounty := other.name == "C"; other.Ledger.InCounty() {
+			all = append(all, raising.Member{Origin: other.Ledger.ID.Origin(), Organisation: other.code, Upgraded: true,
 				Decides: isCounty, Governs: isCounty})
 		}
 	}
@@ -27,11 +27,11 @@ func (b *box) Members() (all []raising.Member) {
 
 // Ask implements raising.County.
 func (b *box) Ask(_ context.Context, origin envelope.Hash, q raising.Question) (raising.Report, error) {
-	other := first(b.w.boxes, func(other *box) bool { return other.ID.Origin() == origin })
+	other := first(b.w.boxes, func(other *box) bool { return other.Ledger.ID.Origin() == origin })
 	if b.cut || other.cut {
 		return raising.Report{}, errors.New("the line is cut")
 	}
-	return other.raiser.Answer(b.ID.Origin(), q), nil
+	return other.raiser.Answer(b.Ledger.ID.Origin(), q), nil
 }
 
 // CatchUp implements raising.County. Every move ends with the connected boxes in step.
@@ -40,7 +40,7 @@ func (b *box) CatchUp(context.Context) error { return nil }
 // Raise implements raising.County.
 func (b *box) Raise(ctx context.Context) error {
 	b.w.level = envelope.Level
-	return b.FollowLevel(ctx)
+	return b.Matters.FollowLevel(ctx)
 }
 
 // Upgrading implements raising.County.
@@ -61,7 +61,7 @@ func TestLevelRises(t *testing.T) {
 
 func (w *world) playUpgrade(seed uint64) {
 	for _, b := range w.boxes {
-		w.t.Cleanup(b.Added.Jobs.Launch(b.raiser.Job()))
+		w.t.Cleanup(b.Ledger.Added.Jobs.Launch(b.raiser.Job()))
 	}
 	w.settle()
 	due := w.now().Add(raising.Week)

@@ -31,7 +31,7 @@ func (f *form) changeTree() bool {
 	var unit *policy.Organisation
 	for code, symbol := range w.symbols {
 		if symbol == f.matter {
-			unit = at.Policy.Load().ByCode[code]
+			unit = at.Ledger.Policy.Load().ByCode[code]
 		}
 	}
 	if unit.Level == domain.LevelTownship {
@@ -65,7 +65,7 @@ func (p *person) worksAt(unit string) bool { return unit == p.org || slices.Cont
 
 // hasRoleAt is worksAt for today: a former unit counts only while the person has kept their role there.
 func (p *person) hasRoleAt(unit string) bool {
-	return unit == p.org || slices.Contains(p.formerly, unit) && p.box.Policy.Load().WorksAt(p.id, unit)
+	return unit == p.org || slices.Contains(p.formerly, unit) && p.box.Ledger.Policy.Load().WorksAt(p.id, unit)
 }
 
 // heardTownships tells the county's box that it has heard from every township just now.
@@ -82,7 +82,9 @@ func (h heardTownships) Houses() map[string]countylink.TenantLink {
 	return lines
 }
 
-func (w *world) hearTownships() { w.box("C").ConnectReach(heardTownships{w.box("C").CountyReach(), w}) }
+func (w *world) hearTownships() {
+	w.box("C").Ledger.ConnectReach(heardTownships{w.box("C").Ledger.CountyReach(), w})
+}
 
 // pastFiguresStay reads a box's figures up to yesterday. The function that it returns checks that no number or name has changed.
 func (w *world) pastFiguresStay(b *box, verb string) (judge func()) {
@@ -160,7 +162,7 @@ func TestTownshipMergedBehindACut(t *testing.T) {
 				t.Errorf("%s is at %q with the title %q", m.name, m.record().Custodian, page.Title)
 			}
 		}
-		p := b.Policy.Load()
+		p := b.Ledger.Policy.Load()
 		if accused := (policy.Accused{w.person("a.mayor").id}); !accused.Reaches(p, b.code) || accused.Reaches(p, w.box("C").code) {
 			t.Error("an accusation against the closed township's mayor must go to the county, and not to the successor")
 		}
@@ -168,7 +170,7 @@ func TestTownshipMergedBehindACut(t *testing.T) {
 		if grid := p.ByCode[policy.Continuation(p, b.code, w.person("a.grid").org)]; grid == nil || grid.Parent != village {
 			t.Errorf("the successor has the village %q and the grid %v", village, grid)
 		}
-		if line, well := w.box("A").Standing(); well || line.ZH != "枫桥镇已于 2026-04-04 并入店口镇" {
+		if line, well := w.box("A").Views.Standing(); well || line.ZH != "枫桥镇已于 2026-04-04 并入店口镇" {
 			t.Errorf("the status line of the closed township is %q", line.ZH)
 		}
 		var health api.Health

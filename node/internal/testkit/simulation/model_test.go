@@ -120,7 +120,7 @@ func (m *matter) path(parts ...string) string { return "/records/" + m.id + stri
 func (m *matter) at(b *box) *domain.Record {
 	id, err := envelope.ParseRecordID(m.id)
 	m.w.check(err)
-	r, err := b.Record(id)
+	r, err := b.Ledger.Record(id)
 	if !errors.Is(err, errs.ErrNotFound) {
 		m.w.check(err)
 	}
@@ -263,7 +263,7 @@ func (m *matter) keepsAdditionOf(other *matter) bool {
 	return slices.ContainsFunc(r.Steps, merges) && slices.ContainsFunc(r.Appended, func(e domain.Entry) bool {
 		note := records.FullValue(e.Sealed, domain.InNote)
 		return e.Step == records.StepSignal && note != nil && slices.ContainsFunc(m.w.boxes, func(b *box) bool {
-			text, err := b.Open(r, *note)
+			text, err := b.Ledger.Open(r, *note)
 			return err == nil && slices.ContainsFunc(m.w.markersIn(text), func(k *marker) bool { return k.m == other && k.author == nil })
 		})
 	})
@@ -272,7 +272,7 @@ func (m *matter) keepsAdditionOf(other *matter) bool {
 // mayBeJoined also counts a merge that came late or lost a conflict, until somebody has decided on it.
 func mayBeJoined(a, b *matter) bool {
 	r := a.record()
-	lost, err := a.w.box(r.Custodian).Custody.Conflicts(r)
+	lost, err := a.w.box(r.Custodian).Custody.Ledger.Conflicts(r)
 	a.w.check(err)
 	return isJoined(a, b) || slices.ContainsFunc(append(lost, r.Undecided()...), func(l domain.LateStep) bool {
 		return oneOf(a.step(l.Step).Effect, domain.MergeInto, domain.MergeFrom) && l.Open[domain.InRecord] == b.id
@@ -311,7 +311,7 @@ func accuses(values object) bool {
 func (w *world) accusedIn(r *domain.Record) []string {
 	if sealed, ok := r.SealedAt(domain.FieldAccused, seal.Full); ok {
 		for _, b := range w.boxes {
-			if text, err := b.Open(r, sealed); err == nil {
+			if text, err := b.Ledger.Open(r, sealed); err == nil {
 				return strings.Fields(text)
 			}
 		}
@@ -400,7 +400,7 @@ func (p *person) respondsTo(event *matter) bool {
 	if response == nil || response.record().State != "active" {
 		return false
 	}
-	r, rules := response.record(), p.box.Policy.Load()
+	r, rules := response.record(), p.box.Ledger.Policy.Load()
 	return p.worksAt(r.Custodian) || slices.ContainsFunc(r.Assists, func(a domain.Assist) bool {
 		return p.worksAt(a.Organisation) || domain.Within(rules, p.org, a.Organisation) && a.Organisation != rules.TenantOf(a.Organisation)
 	})

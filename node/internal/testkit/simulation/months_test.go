@@ -125,7 +125,7 @@ func (y *longRun) shelve() {
 }
 
 func (y *longRun) acceptDisputes(n int) (cases []*matter) {
-	towns := filter(y.boxes[1:], func(b *box) bool { return !b.Policy.Load().ByCode[b.code].Closed })
+	towns := filter(y.boxes[1:], func(b *box) bool { return !b.Ledger.Policy.Load().ByCode[b.code].Closed })
 	count := 1
 	if y.seed != 0 {
 		count = 3 + n%3
@@ -208,7 +208,7 @@ func (y *longRun) reportsAddUp(period report.Period) {
 		for n := range period.Months() {
 			months += county.total(report.MonthOf(period.From()).Add(n), column)
 		}
-		for _, b := range filter(y.boxes[1:], func(b *box) bool { return b.InCounty() }) {
+		for _, b := range filter(y.boxes[1:], func(b *box) bool { return b.Ledger.InCounty() }) {
 			towns += b.total(period, column)
 		}
 		if all := county.total(period, column); all != months || all < towns || period.IsYear() && all == 0 {

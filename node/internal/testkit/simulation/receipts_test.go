@@ -61,7 +61,7 @@ func TestACryThatIsPassedOnRingsWhereItsMatterIs(t *testing.T) {
 		a, origin := w.box("A"), w.matter("m1").record()
 		core := a.Matters
 		in := intake.Of(core)
-		apart, err := in.AddToUnknown(t.Context(), core.BoxCallerFor(a.code), origin.ID,
+		apart, err := in.AddToUnknown(t.Context(), core.Ledger.SystemCaller(a.code), origin.ID,
 			intake.Addition{Key: "early", Step: intake.StepSignal, Texts: []string{"救命，有人被困"}, Fields: object{"source": "public"}})
 		w.check(err)
 		if w.settle(); len(w.criesAt(a)) != 1 || len(w.criesAt(w.box("B"))) != 0 {

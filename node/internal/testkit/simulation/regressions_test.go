@@ -586,7 +586,7 @@ func TestAForgottenKeyOfALateStepIsGranted(t *testing.T) {
 		a := w.box("A")
 		a.cut = false
 		w.replicate()
-		debts := &a.County.Debts
+		debts := &a.Ledger.County.Debts
 		if len(debts.List()) == 0 {
 			t.Fatal("there is no debt to forget")
 		}
@@ -664,10 +664,10 @@ func TestAWrongClockDoesNotDecideWhichTextALateErasureDestroyed(t *testing.T) {
 				c.justice note m1; time pass 192h; line heal all`)
 			r, stranger := w.matter("m1").record(), w.box("B")
 			notes := filter(r.Appended, func(e domain.Entry) bool { return e.Step == "note" && e.Actor.Organisation == r.Custodian })
-			if stranger.RequireKeys(r.ID, r.Sealed) != nil {
+			if stranger.Ledger.RequireKeys(r.ID, r.Sealed) != nil {
 				t.Errorf("with the clock of %s ahead, a box waits for keys that are destroyed", ahead)
 			}
-			if err := stranger.RequireKeys(r.ID, notes[len(notes)-1].Sealed); !fixture.RefusedAs(err, "key_awaited") {
+			if err := stranger.Ledger.RequireKeys(r.ID, notes[len(notes)-1].Sealed); !fixture.RefusedAs(err, "key_awaited") {
 				t.Errorf("with the clock of %s ahead, a box takes a later note for destroyed: %v", ahead, err)
 			}
 		})
@@ -687,18 +687,18 @@ func TestACaseThatWasErasedLateCanBeWorkedOnAndErasedAgain(t *testing.T) {
 		if cards := w.person("c.justice").must("GET", "/decisions", nil, nil).Body.String(); !strings.Contains(cards, "无法恢复") {
 			t.Error("the card does not say that the erasure had an effect")
 		}
-		if r := m.record(); w.box(r.Custodian).RequireKeys(r.ID, r.Sealed) != nil {
+		if r := m.record(); w.box(r.Custodian).Ledger.RequireKeys(r.ID, r.Sealed) != nil {
 			t.Error("the county waits for keys that are destroyed")
 		}
 		w.playAll(t, "c.justice note m1")
 		r, stranger := m.record(), w.person("b.duty").box
 		note := first(r.Appended, func(e domain.Entry) bool { return e.Step == "note" && e.Actor.Organisation == r.Custodian }).Sealed
-		if err := stranger.RequireKeys(r.ID, slices.Concat(r.Sealed, note)); !fixture.RefusedAs(err, "key_awaited") {
+		if err := stranger.Ledger.RequireKeys(r.ID, slices.Concat(r.Sealed, note)); !fixture.RefusedAs(err, "key_awaited") {
 			t.Errorf("a box without the key to a later note takes it for destroyed: %v", err)
 		}
 		w.playAll(t, "c.justice adopt m1; c.justice adopt m1; c.leader erase m1; c.justice agree_to_erase m1; time pass 192h")
 		erasedAt := m.record().Steps[len(m.record().Steps)-1].At
-		if at, done, err := a.Store.Erased(m.record().ID); !m.at(a).Erased || !done || at < erasedAt {
+		if at, done, err := a.Ledger.Store.Erased(m.record().ID); !m.at(a).Erased || !done || at < erasedAt {
 			t.Errorf("the township did not destroy its keys again: %v", err)
 		}
 	})

@@ -67,7 +67,7 @@ func (w *world) caseWasAccepted(m *matter) {
 func (w *world) lateEmergencyRings(m *matter) {
 	r := m.record()
 	raises := func(l domain.LateStep) bool { return l.Open[records.FieldUrgency] == records.UrgencyEmergency }
-	lost, err := w.box(r.Custodian).Custody.Conflicts(r)
+	lost, err := w.box(r.Custodian).Custody.Ledger.Conflicts(r)
 	w.check(err)
 	if !m.isOpen() || r.Erased || r.Refused || records.IsEmergency(r) || !slices.ContainsFunc(append(lost, r.Undecided()...), raises) {
 		return
@@ -122,8 +122,8 @@ func (w *world) judgeHistory(routes routeSet) {
 func (w *world) storesAreWhole() {
 	for _, b := range w.boxes {
 		core := b
-		w.check(errors.Join(core.FollowDeadlines(w.t.Context()), core.CarriedIn(w.t.Context())))
-		report, err := core.Store.Check(w.t.Context(), core.Derive, nil)
+		w.check(errors.Join(core.Lookup.FollowDeadlines(w.t.Context()), core.Ledger.CarriedIn(w.t.Context())))
+		report, err := core.Ledger.Store.Check(w.t.Context(), core.Ledger.Derive, nil)
 		if w.check(err); len(report.Problems) > 0 {
 			w.fail("0 a store is damaged", "%s", report.Problems)
 		}
@@ -198,7 +198,7 @@ func (w *world) custodianHasKeys(m *matter) {
 		return
 	}
 	for _, field := range ledger.AllSealed(r) {
-		if _, err := w.box(r.Custodian).ContentKey(r.ID, field.Key); errors.Is(err, errs.ErrNotGranted) && !r.Erased && !r.Refused {
+		if _, err := w.box(r.Custodian).Ledger.ContentKey(r.ID, field.Key); errors.Is(err, errs.ErrNotGranted) && !r.Erased && !r.Refused {
 			w.fail("1 the custodian of "+m.kind.ID+" lacks a key", "to the %s of %s", field.Path, m.name)
 			return
 		}
@@ -246,7 +246,7 @@ func (w *world) nothingIsLost(found map[*marker]bool) {
 	owners := map[string]*matter{}
 	for _, m := range w.matters {
 		r := m.record()
-		awaitsNumber := r.Number == "" && w.box(r.Custodian).County.Undecided.Has(r.ID) // It returns when the step is taken again.
+		awaitsNumber := r.Number == "" && w.box(r.Custodian).Ledger.County.Undecided.Has(r.ID) // It returns when the step is taken again.
 		for _, number := range m.numbers {
 			if number != r.Number && !slices.Contains(records.OtherNumbers(r), number) && len(r.OpenLate()) == 0 && !awaitsNumber {
 				w.fail("1 a number of "+m.kind.ID+" is lost", "%s had %s and has %q", m.name, number, r.Number)
@@ -305,7 +305,7 @@ func (w *world) isOwnLostNote(s sighting) bool {
 		!oneOf(s.by.role, domain.RoleDutyOfficer, domain.RoleLeader) {
 		return false
 	}
-	lost, err := s.by.box.Custody.Conflicts(s.m.at(s.by.box))
+	lost, err := s.by.box.Custody.Ledger.Conflicts(s.m.at(s.by.box))
 	w.check(err)
 	return slices.ContainsFunc(lost, func(l domain.LateStep) bool { return l.Step == s.verb && l.Actor.User.String() == s.author.id })
 }

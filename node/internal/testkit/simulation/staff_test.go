@@ -32,7 +32,7 @@ func (w *world) addStaffChanges(l *lottery, m *matter) {
 // hireLike signs in a new colleague in somebody's post.
 func (p *person) hireLike(name string) *person {
 	b, w := p.box, p.box.w
-	n := len(b.Policy.Load().People(b.code))
+	n := len(b.Ledger.Policy.Load().People(b.code))
 	account := fixture.Account(fmt.Sprint("new", n), fmt.Sprint(b.name, "new", n), p.role, p.org)
 	account.Phone = fmt.Sprintf("1370000%d%03d", slices.Index(w.boxes, b), n)
 	w.check(b.System.People.SetPassword(w.t.Context(), fixture.Hire(w.t, b.Box.Box, account).User, fixture.Password, false))

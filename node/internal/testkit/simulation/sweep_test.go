@@ -105,9 +105,9 @@ func (w *world) addresses(path string, m *matter) (all []string) {
 func (m *matter) filesOnCards() (hashes []string) {
 	r := m.record()
 	b := m.w.box(r.Custodian)
-	shadow, err := b.Shadow(r.ID)
+	shadow, err := b.Ledger.Shadow(r.ID)
 	m.w.check(err)
-	theirs, ours, err := b.UnappliedOn(b.Policy.Load(), r, shadow)
+	theirs, ours, err := b.Views.UnappliedOn(b.Ledger.Policy.Load(), r, shadow)
 	m.w.check(err)
 	for _, step := range append(theirs, ours...) {
 		if hash, attaches := step.Open[domain.InFile].(string); attaches {

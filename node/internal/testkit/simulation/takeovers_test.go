@@ -43,7 +43,7 @@ func TestAPetitionThatWasTakenOverDuringItsHearingCanBeWithdrawn(t *testing.T) {
 		w.playAll(t, acceptedPetition+"; a.petition hear m1")
 		a, m := w.box("A"), w.matter("m1")
 		offer := service.Input{Inputs: object{"to": w.box("C").code, "reason": "other"}} // Earlier releases let people make this offer.
-		_, err := a.Step(t.Context(), a.BoxCaller(), m.record().ID, "pass_on", "", offer)
+		_, err := a.Step(t.Context(), a.Ledger.OwnCaller(), m.record().ID, "pass_on", "", offer)
 		w.check(err)
 		w.settle()
 		if w.playAll(t, "c.petition take_over m1"); !m.record().Suspended || m.record().Steps[len(m.record().Steps)-1].Effect != domain.TakeOver {
@@ -102,7 +102,7 @@ func (w *world) unguarded(who, step string, m *matter, open object) {
 	w.check(err)
 	op := &envelope.Operation{Record: r.ID, Class: envelope.ClassA, Step: step, Definition: r.Definition,
 		Actor: envelope.Actor{User: user, Organisation: p.org, Role: p.role}, Open: open}
-	w.check(p.box.Matters.Do(w.t.Context(), func(t *matters.Turn) error {
+	w.check(p.box.Matters.Transact(w.t.Context(), func(t *matters.Turn) error {
 		grants, err := t.Grants(op, r)
 		if err == nil {
 			_, err = t.Stage(op, grants)

@@ -167,10 +167,10 @@ func (w *world) check(err error) {
 
 func (w *world) connect(opened *apptest.Box, name string) *box {
 	b := &box{Box: opened, w: w, name: name, code: opened.Organisation()}
-	b.ConnectLevel(func() uint16 { return w.level })
+	b.Ledger.ConnectLevel(func() uint16 { return w.level })
 	b.raiser = raising.New(b.Ledger, b)
 	b.System.Upkeep.ConnectLevelPlan(b.raiser.LevelPlan)
-	b.ConnectLog(b)
+	b.Ledger.ConnectLog(b)
 	w.boxes = append(w.boxes, b)
 	return b
 }
@@ -218,7 +218,7 @@ func (b *box) order(enter func()) error {
 
 func (w *world) connected() (all []*custody.Custody) {
 	for _, b := range w.boxes {
-		if !b.cut && b.InCounty() {
+		if !b.cut && b.Ledger.InCounty() {
 			all = append(all, b.Custody)
 		}
 	}
@@ -231,7 +231,7 @@ func (w *world) whole() bool {
 
 func (w *world) replicate() {
 	for _, b := range w.connected() {
-		for w.log.Propose(b, b.ID.Incarnation(), 50) > 0 {
+		for w.log.Propose(b, b.Ledger.ID.Incarnation(), 50) > 0 {
 		}
 	}
 	for _, b := range w.connected() {
@@ -246,7 +246,7 @@ func (w *world) settle() {
 	for range 20 {
 		before := len(w.log.Batches)
 		for _, b := range w.boxes {
-			if err := b.Added.Jobs.RunUntilIdle(w.t.Context()); err != nil {
+			if err := b.Ledger.Added.Jobs.RunUntilIdle(w.t.Context()); err != nil {
 				job, _, _ := strings.Cut(err.Error(), ":")
 				w.fail("0 the job "+job+" fails", "at %s: %v", b.name, err)
 			}

@@ -2,6 +2,10 @@
 package whole
 
 import (
+	"context"
+
+	"github.com/fengqiao/fengqiao/cluster/envelope"
+	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/assembly"
 	"github.com/fengqiao/fengqiao/node/service"
 )
@@ -20,3 +24,11 @@ func Of(box *service.Box) *Box { return &Box{box, deeper{assembly.Of(box)}} }
 
 // Inside returns the box as the packages of host take it.
 func (b *Box) Inside() *assembly.Box { return b.deeper.Box }
+
+// These complete fixture.OpenBox.
+
+func (b *Box) Record(id envelope.RecordID) (*domain.Record, error) { return b.Ledger.Record(id) }
+func (b *Box) RaiseLevel(ctx context.Context, level uint16) error {
+	return b.Matters.RaiseLevel(ctx, level)
+}
+func (b *Box) Supervise(ctx context.Context) error { return b.Matters.Supervise(ctx) }
