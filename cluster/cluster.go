@@ -170,6 +170,8 @@ type Options struct {
 	// said from foreign on: the first number under which the order has
 	// something else, or more than the box knows; 0 when there is none.
 	Reborn func(ctx context.Context, present, newest uint32, foreign uint64) error
+	// ReissueEarlier is Reborn for operations of an incarnation that has ended.
+	ReissueEarlier func(ctx context.Context, present, newest uint32, lost Fork) error
 	// SayAgain has it go on with that, where a full disk stopped it.
 	SayAgain func(context.Context) error
 	// Repeats reports whether the present incarnation has a step that stands in
@@ -264,6 +266,7 @@ func newMember(o Options) (*Member, error) {
 		member: m,
 		met:    make(chan struct{}, 1),
 		sent:   map[uint32]uint64{},
+		ended:  map[uint32]order.Chain{},
 		heads:  map[envelope.Hash]bool{},
 		aside:  map[uint32]uint64{},
 	}

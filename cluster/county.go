@@ -34,22 +34,23 @@ func ParseToken(text string) (Token, error) { return pki.ParseToken(text) }
 
 // Config says as what a box takes part in its county.
 type Config struct {
-	Dir          string        // of the county's files on this box
-	History      string        // of what the county agreed on
-	LogEntries   uint64        // of the county's log that stay here; 0: those of a month and more
-	Signer       crypto.Signer // the box's Ed25519 key
-	Key          pki.Key       // seals the authority at rest
-	Organisation string
-	Build        string
-	Machine      StateMachine
-	Journal      Journal
-	Attachments  Attachments
-	Clock        Clock
-	Log          *slog.Logger
-	Fatal        func(error)                                                             // the process must end
-	Reborn       func(ctx context.Context, present, newest uint32, foreign uint64) error // see Options
-	SayAgain     func(context.Context) error                                             // see Options
-	Repeats      func(context.Context) (bool, error)                                     // see Options
+	Dir            string        // of the county's files on this box
+	History        string        // of what the county agreed on
+	LogEntries     uint64        // of the county's log that stay here; 0: those of a month and more
+	Signer         crypto.Signer // the box's Ed25519 key
+	Key            pki.Key       // seals the authority at rest
+	Organisation   string
+	Build          string
+	Machine        StateMachine
+	Journal        Journal
+	Attachments    Attachments
+	Clock          Clock
+	Log            *slog.Logger
+	Fatal          func(error)                                                             // the process must end
+	Reborn         func(ctx context.Context, present, newest uint32, foreign uint64) error // see Options
+	ReissueEarlier func(ctx context.Context, present, newest uint32, lost Fork) error      // see Options
+	SayAgain       func(context.Context) error                                             // see Options
+	Repeats        func(context.Context) (bool, error)                                     // see Options
 	// Again has this member closed and opened again as what it has become;
 	// with forget the process ends, and Forget is called before the next
 	// start. It returns at once.

@@ -19,6 +19,7 @@ import (
 type Fork struct {
 	Incarnation   uint32
 	From, Through uint64
+	Again         uint32 // the incarnation that says it again
 	Left          uint64 // operations of it that are not said again yet
 }
 

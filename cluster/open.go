@@ -44,15 +44,16 @@ func open(c Config, check func(*Member) error) (*Member, error) {
 	}
 	m, err := newMember(
 		Options{
-			Self:     c.self(file),
-			Cluster:  [16]byte(file.Cluster),
-			History:  c.History,
-			Machine:  c.Machine,
-			Journal:  c.Journal,
-			Log:      c.Log,
-			Reborn:   c.Reborn,
-			SayAgain: c.SayAgain,
-			Repeats:  c.Repeats,
+			Self:           c.self(file),
+			Cluster:        [16]byte(file.Cluster),
+			History:        c.History,
+			Machine:        c.Machine,
+			Journal:        c.Journal,
+			Log:            c.Log,
+			Reborn:         c.Reborn,
+			ReissueEarlier: c.ReissueEarlier,
+			SayAgain:       c.SayAgain,
+			Repeats:        c.Repeats,
 		},
 	)
 	if err != nil {

@@ -28,6 +28,7 @@ type outbox struct {
 	met chan struct{} // a line to another box is up
 
 	ours  order.Chain            // of the present incarnation, as it was compared last
+	ended map[uint32]order.Chain // the same of ended incarnations
 	heads map[envelope.Hash]bool // at which ranges ended that were sent since
 	aside map[uint32]uint64      // how far forks were brought, by incarnation
 
@@ -144,6 +145,9 @@ func (o *outbox) round(ctx context.Context) (more bool, err error) {
 	lives, err := o.member.o.Journal.Lives()
 	if err != nil {
 		return false, err
+	}
+	if renewed, err := o.findEndedFork(ctx, lives); renewed || err != nil {
+		return err == nil, err
 	}
 	if renewed, err := o.findFork(ctx, lives); renewed || err != nil {
 		return err == nil, err

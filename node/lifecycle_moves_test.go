@@ -59,7 +59,7 @@ func newLifecycle(t *testing.T, random *rand.Rand) *lifecycle {
 	return w
 }
 
-func (w *lifecycle) play(moves []string) {
+func (w *lifecycle) makeMoves(moves []string) {
 	w.t.Log(strings.Join(moves, " "))
 	known := map[string]func(){
 		"report": w.report, "photo": w.photo, "step": w.step, "instruct": w.instruct,
@@ -73,6 +73,11 @@ func (w *lifecycle) play(moves []string) {
 	for _, move := range moves {
 		known[move]()
 	}
+}
+
+// play makes the moves, and checks what both boxes show in the end.
+func (w *lifecycle) play(moves []string) {
+	w.makeMoves(moves)
 	w.join()
 	w.settle()
 	w.verify()

@@ -112,3 +112,22 @@ func TestBackupFromBeforeJoiningDoesNotJoinAgain(t *testing.T) {
 		t.Error("the county's matters have changed")
 	}
 }
+
+// Two restores of one backup use the same operation numbers. The second box is lost before it learns that, and only its backup is left.
+//
+//test:long
+func TestBackupOfAForkedBoxLosesNothing(t *testing.T) {
+	t.Parallel()
+	for name, work := range map[string]struct{ first, second string }{
+		"the first box wrote more":  {"note note note note note note", "note step"},
+		"the second box wrote more": {"note", "note report step note note note step"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			w := newLifecycle(t, rand.New(rand.NewPCG(1, 1)))
+			w.makeMoves(strings.Fields("report join settle backup restore settle " + work.first + " settle cut restore " + work.second + " backup"))
+			w.archives = w.archives[1:]
+			w.play(strings.Fields("restore note step step"))
+		})
+	}
+}

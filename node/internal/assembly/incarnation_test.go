@@ -178,7 +178,7 @@ func TestSayingAgainGoesOnAfterACrash(t *testing.T) {
 	a.close()
 	id, err := identity.Load(filepath.Join(a.dir, "identity"))
 	if err == nil {
-		err = id.RebirthAbove(7, head, seq+1)
+		err = id.RebirthAbove(7, head, identity.Fork{Incarnation: id.Incarnation(), From: seq + 1, Through: head.Seq})
 	}
 	if err != nil {
 		t.Fatal(err)

@@ -544,17 +544,14 @@ func (id *Identity) Rebirth(continues envelope.Head) error {
 	return id.rebirth(continues)
 }
 
-// RebirthAbove begins an incarnation above all that others heard of. What the
-// old one said from an operation on has lost its places, and is to be said
-// again; from is zero for nothing.
-func (id *Identity) RebirthAbove(newest uint32, continues envelope.Head, from uint64) error {
+// RebirthAbove begins an incarnation above all that others heard of, in which
+// the operations of a fork are to be reissued. A fork whose From is zero has none.
+func (id *Identity) RebirthAbove(newest uint32, continues envelope.Head, lost Fork) error {
 	id.mu.Lock()
 	defer id.mu.Unlock()
-	if from > 0 {
-		id.f.Forks = append(
-			slices.Clip(id.f.Forks),
-			Fork{Incarnation: id.f.Incarnation, From: from, Through: continues.Seq, Again: max(newest, id.f.Incarnation) + 1},
-		)
+	if lost.From > 0 {
+		lost.Again = max(newest, id.f.Incarnation) + 1
+		id.f.Forks = append(slices.Clip(id.f.Forks), lost)
 	}
 	id.f.Incarnation = max(newest, id.f.Incarnation)
 	return id.rebirth(continues)

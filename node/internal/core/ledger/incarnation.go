@@ -62,18 +62,27 @@ func TakenStep(op *envelope.Operation) string {
 // said from there on has no place, and is said again.
 func (b *Ledger) Reborn(ctx context.Context, present, newest uint32, foreign uint64) error {
 	return b.Between(ctx, func(w *Writer) error {
-		if b.ID.Incarnation() != present {
-			return nil // done
-		}
-		lost := foreign
+		lost := identity.Fork{Incarnation: present, From: foreign, Through: w.Head.Seq}
 		if foreign > w.Head.Seq { // others know more, and this box said nothing since
-			lost = 0
+			lost.From = 0
 		}
-		if err := w.rebegin(ctx, func() error { return b.ID.RebirthAbove(newest, w.Head, lost) }); err != nil {
-			return err
-		}
-		return w.ReissueLost()
+		return w.beginReissue(ctx, present, newest, lost)
 	})
+}
+
+// ReissueEarlier is Reborn for operations of an incarnation that has ended, as one from a backup has.
+func (b *Ledger) ReissueEarlier(ctx context.Context, present, newest uint32, lost identity.Fork) error {
+	return b.Between(ctx, func(w *Writer) error { return w.beginReissue(ctx, present, newest, lost) })
+}
+
+func (w *Writer) beginReissue(ctx context.Context, present, newest uint32, lost identity.Fork) error {
+	if w.box.ID.Incarnation() != present {
+		return nil // done
+	}
+	if err := w.rebegin(ctx, func() error { return w.box.ID.RebirthAbove(newest, w.Head, lost) }); err != nil {
+		return err
+	}
+	return w.ReissueLost()
 }
 
 // Reissue goes on saying again what lost its place, where a full disk stopped
@@ -219,6 +228,11 @@ func (t *Turn) repeat(f identity.Fork, raw []byte) error {
 	op.Incarnation, op.Seq, op.Prev, op.Continues = t.Box.ID.Incarnation(), t.head.Seq+1, t.head.Hash, nil
 	if op.Seq == 1 {
 		op.Continues = t.Box.ID.Continues()
+	}
+	for _, earlier := range t.Box.ID.Forks() {
+		if earlier.Incarnation < f.Incarnation && f.Incarnation < earlier.Again { // f was written before that one was found.
+			rename(earlier, op)
+		}
 	}
 	rename(f, op)
 	if raw, _, err = envelope.Encode(op); err != nil {

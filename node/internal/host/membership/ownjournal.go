@@ -1,6 +1,7 @@
 package membership
 
 import (
+	"context"
 	"path/filepath"
 	"sync"
 
@@ -8,6 +9,7 @@ import (
 	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/cluster/journal"
 	"github.com/fengqiao/fengqiao/node/internal/assembly"
+	"github.com/fengqiao/fengqiao/node/unstable/identity"
 )
 
 // ownJournal is what the box itself said, as the county reads it.
@@ -55,13 +57,18 @@ func (s *ownJournal) Lives() ([]cluster.Life, error) {
 func (s *ownJournal) Forks() (forks []cluster.Fork, err error) {
 	present, last := s.box.Ledger.LastWrite()
 	for _, f := range s.box.Ledger.Forks() {
-		fork := cluster.Fork{Incarnation: f.Incarnation, From: f.From, Through: f.Through}
+		fork := cluster.Fork{Incarnation: f.Incarnation, From: f.From, Through: f.Through, Again: f.Again}
 		if all := f.Through - f.From + 1; f.Again == present && last < all {
 			fork.Left = all - last
 		}
 		forks = append(forks, fork)
 	}
 	return forks, nil
+}
+
+// reissueEarlier implements cluster.Config.
+func (s *ownJournal) reissueEarlier(ctx context.Context, present, newest uint32, f cluster.Fork) error {
+	return s.box.Ledger.ReissueEarlier(ctx, present, newest, identity.Fork{Incarnation: f.Incarnation, From: f.From, Through: f.Through})
 }
 
 // Hash implements cluster.Journal.
