@@ -236,7 +236,7 @@ func TestArchitecture(t *testing.T) {
 		}
 		for _, im := range s.imports() {
 			if inside, ok := strings.CutPrefix(im, module+"/"); ok && !mayEnter(s.pkg, inside) {
-				t.Errorf("%s: %s may not import %s; see node/internal/DESIGN.md", s.file, s.pkg, inside)
+				t.Errorf("%s: %s may not import %s; see node/DESIGN.md", s.file, s.pkg, inside)
 			}
 			for library, owner := range owners {
 				if under(im, []string{library}) && !under(s.pkg, owner) {
