@@ -99,7 +99,7 @@ func (r *Registry) OnErase(forget func(envelope.RecordID) error) {
 // OnErasePeople says whom an erasure is for. The reasons in the audit that name them are erased with the records.
 func (r *Registry) OnErasePeople(people func(erased map[envelope.RecordID]bool) (names func(text string) bool, err error)) {
 	core := r.open()
-	core.Matters.ErasedPeople = append(core.Matters.ErasedPeople, people)
+	core.Matters.StepHooks.ErasedPeople = append(core.Matters.StepHooks.ErasedPeople, people)
 }
 
 // OnDeadlineCheck runs for each tenant of the box whenever the core checks deadlines.

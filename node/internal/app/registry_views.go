@@ -9,12 +9,12 @@ import (
 // RecordSection adds to the page of a record.
 func (r *Registry) RecordSection(fill func(*view.Viewer, lookup.Found, *api.Record) error) {
 	core := r.open()
-	core.Annotate = append(core.Annotate, fill)
+	core.ViewHooks.Pages = append(core.ViewHooks.Pages, fill)
 }
 
 // Gauges provides what Views.Gauges returns.
 func (r *Registry) Gauges(read func(tenant string) ([]api.WallMark, error)) {
-	r.open().Gauges = read
+	r.open().ViewHooks.Gauges = read
 }
 
 // RowSection adds to the row of a record in every list.

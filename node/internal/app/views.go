@@ -32,7 +32,7 @@ type viewsFromViews interface {
 }
 
 // Gauges returns the latest readings of a tenant's water and rain sensors.
-func (v Views) Gauges(tenant string) ([]api.WallMark, error) { return v.core.Gauges(tenant) }
+func (v Views) Gauges(tenant string) ([]api.WallMark, error) { return v.core.ViewHooks.Gauges(tenant) }
 
 // Metrics returns the catalogue of metrics. A viewer reads their values.
 func (v Views) Metrics() *tally.Tally { return v.core.Tally }

@@ -40,7 +40,7 @@ func Of(m *matter.Matters) Intake { return Intake{m} }
 // Register adds the desk's steps, the notes on a matter's page and the background work to a box.
 func Register(v *view.Views) {
 	in := Of(v.Matters)
-	v.Annotate = append(v.Annotate, in.annotateCry, in.annotate)
+	v.ViewHooks.Pages = append(v.ViewHooks.Pages, in.annotateCry, in.annotate)
 	v.ViewHooks.Inbox = append(v.ViewHooks.Inbox, view.InboxSource{ID: "reporters", Title: domain.Text{ZH: "反映人", EN: "Reporters"},
 		Who: deskRoles, Read: in.awaitedReporters},
 		view.InboxSource{ID: "danger", Title: domain.Text{ZH: "遇险求助", EN: "Reports of danger"}, Who: deskRoles, Read: in.cryRows})

@@ -181,7 +181,7 @@ func (b *Matters) eraseReasons(ctx context.Context, pending []store.Erasing) err
 		}
 	}
 	tests := []func(string) bool{wordset.Of(numbers).AnyIn}
-	for _, people := range b.ErasedPeople {
+	for _, people := range b.StepHooks.ErasedPeople {
 		names, err := people(recordsOf(pending))
 		if err != nil {
 			return err

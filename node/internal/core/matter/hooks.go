@@ -24,6 +24,8 @@ type Hooks struct {
 	Arrived      []func(context.Context) error
 	Answer       AnswerHook
 	CurrentShift func(tenant string) (*domain.Record, error)
+	// ErasedPeople each return a test of whether a text names a person for whose sake these records are erased.
+	ErasedPeople []func(erased map[envelope.RecordID]bool) (names func(text string) bool, err error)
 }
 
 // StepHook lets a feature take part in the write pipeline. Its functions run in this order, and any may be nil.

@@ -31,9 +31,6 @@ type Matters struct {
 	FoundMu   sync.Mutex
 	Notified  atomic.Uint32 // incarnation of which people were told
 
-	// ErasedPeople each return a test of whether a text names a person for whose sake these records are erased.
-	ErasedPeople []func(erased map[envelope.RecordID]bool) (names func(text string) bool, err error)
-
 	declaredCopies []Copy
 
 	running   sync.Map // idempotency keys whose request is being done

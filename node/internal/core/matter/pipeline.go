@@ -7,7 +7,8 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/core/audit"
 )
 
-// execute is the path of every write: of a person, another system, the portal, an import or a job.
+// execute is the path of every step, whether a person, another system, the portal, an import or a job takes it.
+// Only undo and the box's own bookkeeping go straight to the writer; packaging/conventions/writing_test.go lists them.
 //
 // Each stage has a file of its name. A rule that refuses writes belongs in validate, which commit runs on each draft.
 func (b *Matters) execute(ctx context.Context, w *write) error {

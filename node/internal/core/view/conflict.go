@@ -25,8 +25,8 @@ var (
 // foldName is the form in which names are compared: without blanks and signs, and of
 // variant characters the common one.
 func (b *Views) foldName(name string) string {
-	if b.WordsOf != nil {
-		name = strings.Join(b.WordsOf(name), "")
+	if b.ViewHooks.WordsOf != nil {
+		name = strings.Join(b.ViewHooks.WordsOf(name), "")
 	}
 	return strings.Map(func(r rune) rune {
 		if unicode.IsLetter(r) || unicode.IsDigit(r) {

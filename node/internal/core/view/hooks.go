@@ -12,6 +12,7 @@ type Hooks struct {
 	// BackupFails reports whether the cause of a backup alarm lasts.
 	BackupFails func() bool
 
+	Pages        []func(*Viewer, lookup.Found, *api.Record) error
 	Rows         []func(*Viewer, lookup.Found, *api.RecordRow) error
 	Alarms       []func(v *Viewer, about lookup.Found, target string, out *api.Alarm) error
 	Catalogue    []func(*api.Catalogue) error
@@ -23,6 +24,8 @@ type Hooks struct {
 	Slots        map[any]any // by *app.Slot; the core calls none of them
 	UnreadFiles  func(policy.Caller) (waiting, unread int, err error)
 	Searchable   func(*domain.Definition) bool
+	WordsOf      func(text string) []string                  // splits a text as the search index does; nil without one
+	Gauges       func(tenant string) ([]api.WallMark, error) // the latest readings of water and rain sensors
 	Archive      ArchiveHooks
 }
 

@@ -476,7 +476,7 @@ func (v *Viewer) Page(f lookup.Found) (out api.Record, err error) {
 	if out.Erasing, err = v.erasing(f, matter.ConsentOn(v.Policy, def, r)); err != nil {
 		return out, err
 	}
-	for _, annotate := range v.Box.Annotate {
+	for _, annotate := range v.Box.ViewHooks.Pages {
 		if err := annotate(v, f, &out); err != nil {
 			return out, err
 		}

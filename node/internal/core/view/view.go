@@ -5,7 +5,6 @@ import (
 	"sync"
 	"sync/atomic"
 
-	"github.com/fengqiao/fengqiao/node/api"
 	"github.com/fengqiao/fengqiao/node/internal/core/countywide"
 	"github.com/fengqiao/fengqiao/node/internal/core/custody"
 	"github.com/fengqiao/fengqiao/node/internal/core/facts"
@@ -29,13 +28,10 @@ type Views struct {
 	Files   *files.Files
 	Matters *matter.Matters
 
-	WordsOf   func(text string) []string                  // as the index has them; nil without one
-	Gauges    func(tenant string) ([]api.WallMark, error) // what sensors of water and rain said last
 	HeardOf   atomic.Pointer[HeardOf]
 	Listeners sessions.Listeners
 	Sessions  sessions.Store
 	ViewHooks Hooks
-	Annotate  []func(*Viewer, lookup.Found, *api.Record) error // what abilities add to the page of a matter
 	Tally     *tally.Tally
 	Shared    *countywide.Settings // what a county may set for its townships
 
@@ -72,6 +68,6 @@ func (b *Views) prepare() {
 	b.asides = facts.New(b.Ledger, "asides", &facts.Legacy{Bucket: records.BucketBox, Prefix: records.AsidePrefix,
 		Tenant: func(string) (string, error) { return b.Ledger.Organisation(), nil }})
 	b.Matters.StepHooks.Arrived = append(b.Matters.StepHooks.Arrived, b.ringPressed)
-	b.Annotate = append(b.Annotate, annotateProtection, annotateExposure, annotateExcerpts, annotateLostErasure)
+	b.ViewHooks.Pages = append(b.ViewHooks.Pages, annotateProtection, annotateExposure, annotateExcerpts, annotateLostErasure)
 	b.Ledger.Added.Jobs.Add(jobs.Job{Name: "events.heartbeat", InTrial: true, Every: pulseEvery, Run: b.beat})
 }

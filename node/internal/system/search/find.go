@@ -123,7 +123,7 @@ const (
 )
 
 // Connect gives the service its index.
-func (b *Search) Connect(f Finder) { b.Finder, b.Views.WordsOf = f, f.Words }
+func (b *Search) Connect(f Finder) { b.Finder, b.Views.ViewHooks.WordsOf = f, f.Words }
 
 // IndexDir is where the index lives.
 func (b *Search) IndexDir() string { return filepath.Join(b.Ledger.Opts.Dir, "index") }
