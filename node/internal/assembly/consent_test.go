@@ -62,7 +62,13 @@ func TestErasingIsStopped(t *testing.T) {
 	) {
 		t.Errorf("who could not agree stops it: %v", err)
 	}
-	b.step("leader", r, records.StepStopErasing, matter.Input{Note: "还要用"})
+	leader := b.people["leader"]
+	leader.Key = "stop"
+	for range 2 { // The second request repeats the first.
+		if _, err := b.Matters.Step(t.Context(), leader, r.ID, records.StepStopErasing, "", matter.Input{Note: "还要用"}); err != nil {
+			t.Fatal(err)
+		}
+	}
 	b.clock.advance(2 * matter.ErasingWait)
 	if b.afterWait(r).Erased {
 		t.Fatal("erased although it was stopped")

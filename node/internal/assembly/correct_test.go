@@ -116,3 +116,15 @@ func TestArchivedMatterIsCorrected(t *testing.T) {
 	}
 	b.check()
 }
+
+func TestCorrectedUrgencyRaisesNoAlarm(t *testing.T) {
+	t.Parallel()
+	b := newTestBox(t)
+	in := matter.Input{Fields: map[string]any{"urgency": records.UrgencyEmergency}, Inputs: map[string]any{"reason": "request"}, Note: "录错了"}
+	if r := b.step("duty", b.closed("路灯"), matter.StepCorrect, in); !records.IsEmergency(r) {
+		t.Fatalf("the urgency is %s", r.Text("urgency"))
+	}
+	if alarms, err := b.Views.Alarms(b.people["duty"]); err != nil || len(alarms.Items) > 0 {
+		t.Errorf("%+v, %v", alarms.Items, err)
+	}
+}
