@@ -21,8 +21,8 @@ const countyDigits = 6 // of a county's code
 // SetupState is what the first-run wizard shows.
 func (b *Box) SetupState(lang string) api.SetupState {
 	now, quality := b.Ledger.Clock.Now()
-	out := api.SetupState{Needed: b.Ledger.SetupNeeded(), ServerTime: now, ClockOK: quality == envelope.TimeSet ||
-		quality == envelope.TimeSynced,
+	out := api.SetupState{Needed: b.Ledger.SetupNeeded(), ServerTime: now,
+		ClockOK:   quality == envelope.TimeSet || quality == envelope.TimeSynced,
 		ClockText: timesource.ClockText(quality).In(lang), Organisations: []api.Organisation{}}
 	if !out.Needed {
 		out.Join = b.joinProgress(lang)

@@ -109,25 +109,18 @@ func (in Intake) draft(box policy.Caller, def *domain.Definition, report Report)
 	if err := errors.Join(err, failed); err != nil || report.Then == "" {
 		return drafts, err
 	}
-	step, known := d.Def.Step(report.Then)
-	if !known {
-		return nil, errs.ErrUnknownKind
-	}
-	then := &matter.Draft{Caller: d.Caller, Def: d.Def, Ref: d.Ref, Step: step, Record: d.Record}
-	return append(drafts, then), m.Parse(m.Ledger.Policy.Load(), then, nil, matter.Input{})
+	then, err := m.DraftAfter(box, d, report.Then, matter.Input{})
+	return append(drafts, then), err
 }
 
 func (in Intake) draftNotes(create *matter.Draft, texts []string, open map[string]any) (drafts []*matter.Draft, err error) {
-	step, _ := create.Def.Step(StepSignal)
 	for _, text := range texts {
 		for _, note := range chunks(text, matter.MaxNote) {
-			if step == nil {
-				return nil, errs.ErrUnknownKind
-			}
-			d := &matter.Draft{Caller: create.Caller, Def: create.Def, Ref: create.Ref, Step: step, Record: create.Record, Open: open}
-			if err := in.matters.Parse(in.matters.Ledger.Policy.Load(), d, nil, matter.Input{Note: note}); err != nil {
+			d, err := in.matters.DraftAfter(create.Caller, create, StepSignal, matter.Input{Note: note})
+			if err != nil {
 				return nil, err
 			}
+			d.Open = open
 			drafts = append(drafts, d)
 		}
 	}

@@ -114,11 +114,11 @@ func (t *Turn) guardAccused(by envelope.Actor, before, after *domain.Record) err
 	if !known || !was && !domain.Accuses(def, after) || after.Erased {
 		return nil
 	}
-	old, err := t.Box.Lookup.AccusedOf(before)
+	old, err := t.Matters.Lookup.AccusedOf(before)
 	if err != nil {
 		return err
 	}
-	now, err := t.Box.Lookup.AccusedOf(after)
+	now, err := t.Matters.Lookup.AccusedOf(after)
 	if err != nil {
 		return err
 	}
@@ -315,7 +315,7 @@ func (t *Turn) nameReaders(d *Draft, r *domain.Record, op *envelope.Operation) e
 	if !ok {
 		return nil // refused anyway
 	}
-	of, err := t.Box.Lookup.AccusedOf(after)
+	of, err := t.Matters.Lookup.AccusedOf(after)
 	if err != nil {
 		return err
 	}

@@ -187,8 +187,8 @@ func (b *Matters) follow(ctx context.Context, c policy.Caller, ring *domain.Reco
 			}
 		}
 	}
-	_, err := b.StepWith(ctx, b.Ledger.SystemCaller(ring.Custodian), ring.ID, "clear", "", Input{Inputs: map[string]any{"reason": reason}},
-		nil)
+	in := Input{Inputs: map[string]any{"reason": reason}}
+	_, err := b.StepWith(ctx, b.Ledger.SystemCaller(ring.Custodian), ring.ID, "clear", "", in, nil)
 	if outrun(err) {
 		return nil
 	}

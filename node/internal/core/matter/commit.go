@@ -75,12 +75,12 @@ func (t *Turn) StageDraft(d *Draft, key string) (*domain.Record, error) {
 	if err != nil && !errors.Is(err, errs.ErrNotFound) {
 		return nil, err
 	}
-	actor, err := t.admit(d, r)
+	actor, err := t.check(d, r)
 	if err != nil {
 		return nil, err
 	}
 	class, _ := domain.ClassOf(d.Step.Effect)
-	if class == envelope.ClassC && t.Box.Ledger.InCounty() {
+	if class == envelope.ClassC && t.Matters.Ledger.InCounty() {
 		return nil, errs.ErrNeedsCounty
 	}
 	op := &envelope.Operation{Record: d.Record, Class: class, Step: d.Step.ID, Definition: d.Ref, Actor: actor,
@@ -112,8 +112,8 @@ func (t *Turn) StageDraft(d *Draft, key string) (*domain.Record, error) {
 	return after, Explain(err, d, op)
 }
 
-// admit checks a draft against its record as it stands now, and returns the grant under which the caller acts.
-func (t *Turn) admit(d *Draft, r *domain.Record) (envelope.Actor, error) {
+// check tests a draft against its record as it stands now, and returns the grant under which the caller acts.
+func (t *Turn) check(d *Draft, r *domain.Record) (envelope.Actor, error) {
 	if err := t.current(d, r); err != nil {
 		return envelope.Actor{}, err
 	}
@@ -130,7 +130,7 @@ func (t *Turn) current(d *Draft, r *domain.Record) error {
 	if d.seen == nil || r == nil || *d.seen == r.LastA {
 		return nil
 	}
-	seen := t.Box.Lookup.NameNow(*d.seen)
+	seen := t.Matters.Lookup.NameNow(*d.seen)
 	row, err := t.VerdictOf(seen)
 	if err != nil {
 		return err
@@ -168,7 +168,7 @@ func (t *Turn) actor(d *Draft, r *domain.Record) (envelope.Actor, bool) {
 func (t *Turn) number(d *Draft, r *domain.Record, op *envelope.Operation) error {
 	rule := d.Def.Number
 	renumberAdopted(r, op)
-	now, quality := t.Box.Ledger.Clock.Now()
+	now, quality := t.Matters.Ledger.Clock.Now()
 	if err := t.NumberDossier(r, op, now); err != nil {
 		return err
 	}

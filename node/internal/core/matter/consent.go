@@ -169,7 +169,7 @@ func (t *Turn) guardErasing(d *Draft, r *domain.Record) error {
 	case slices.Equal(d.Step.Roles, []string{domain.RoleBox}) && policy.IsMachine(d.Caller.Subject):
 		return nil // The kind has the box purge its records after a time.
 	}
-	if due, err := t.Box.isDue(r, ConsentOn(t.Policy(), d.Def, r)); !due {
+	if due, err := t.Matters.isDue(r, ConsentOn(t.Policy(), d.Def, r)); !due {
 		return cmp.Or(err, errs.ErrForbidden)
 	}
 	return nil

@@ -171,7 +171,7 @@ func (t *Turn) decision(d *Draft) (*envelope.Decision, error) {
 	if err != nil && (d.Step.Effect != domain.Create || !errors.Is(err, errs.ErrNotFound)) {
 		return nil, err
 	}
-	actor, err := t.admit(d, r)
+	actor, err := t.check(d, r)
 	if err != nil {
 		return nil, err
 	}

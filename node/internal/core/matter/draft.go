@@ -16,8 +16,8 @@ type Draft struct {
 	Ref    envelope.DefinitionRef
 	Step   *domain.Step
 	Record envelope.RecordID
-	Values Values                 // the parsed input, with every text in the clear
-	Fields []envelope.SealedField // those texts, encrypted
+	Values Values                 // the parsed input, with its texts in the clear
+	Fields []envelope.SealedField // Values.Text encrypted, and Request.Sealed
 	Frames []*envelope.KeyFrame   // the keys that were made for them
 	Open   map[string]any         // values that only the box may set, such as files, cards and quotes
 	Trial  bool                   // It is a dry run, so a guard must keep nothing of it.

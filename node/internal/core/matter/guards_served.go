@@ -50,11 +50,11 @@ func (t *Turn) guardUnasked(d *Draft, r *domain.Record) error {
 		)
 		return &wrong
 	}
-	deadlines, err := t.Box.Ledger.Deadlines(t.Policy(), d.Def, r)
+	deadlines, err := t.Matters.Ledger.Deadlines(t.Policy(), d.Def, r)
 	if err != nil {
 		return err
 	}
-	now, _ := t.Box.Ledger.Clock.Now()
+	now, _ := t.Matters.Ledger.Clock.Now()
 	for _, dl := range deadlines {
 		if c, ok := d.Def.Clock(dl.Clock); ok && c.Then != "" && dl.IsRunning() && dl.Due > now {
 			day := time.UnixMilli(dl.Due - 1).In(records.Local).Format(time.DateOnly)

@@ -18,13 +18,13 @@ func (t *Turn) guardInherited(by envelope.Actor, before, after *domain.Record) e
 	if !known || before == nil || account == nil {
 		return nil
 	}
-	before, err := t.Box.Ledger.Protect(before)
+	before, err := t.Matters.Ledger.Protect(before)
 	if err != nil {
 		return err
 	}
 	inherited := domain.ProtectionOf(before)
 	caller := policy.Caller{Subject: domain.Subject{User: by.User, Grants: account.Grants}}
-	awaits, err := t.Box.AwaitsReporter(p, caller, def, before)
+	awaits, err := t.Matters.AwaitsReporter(p, caller, def, before)
 	if err != nil {
 		return err
 	}

@@ -38,8 +38,8 @@ const (
 
 // Values is an Input in the types of an operation.
 type Values struct {
-	Open map[string]any
-	Text []TextValue // to be sealed
+	Open map[string]any // is stored unencrypted: codes, numbers, references and labels
+	Text []TextValue    // is stored encrypted
 }
 
 type TextValue struct {

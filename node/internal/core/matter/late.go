@@ -26,7 +26,7 @@ func (t *Turn) guardAdoption(d *Draft, r *domain.Record) error {
 	}
 	for _, l := range r.OpenLate() {
 		if d.Values.Open[domain.InQuote] == domain.OpText(l.Op) && d.Values.Open[domain.InStep] == l.Step {
-			return t.Box.Ledger.RequireKeys(r.ID, l.Sealed)
+			return t.Matters.Ledger.RequireKeys(r.ID, l.Sealed)
 		}
 	}
 	return nil
@@ -35,10 +35,10 @@ func (t *Turn) guardAdoption(d *Draft, r *domain.Record) error {
 // numberGivenBefore returns the number that this box gave a matter with a step that then lost a conflict, or "".
 // Somebody may have been told that number, so the step keeps it when it is taken again.
 func (t *Turn) numberGivenBefore(r *domain.Record, op *envelope.Operation) (string, error) {
-	if r == nil || !t.Box.Ledger.County.Undecided.Has(r.ID) {
+	if r == nil || !t.Matters.Ledger.County.Undecided.Has(r.ID) {
 		return "", nil
 	}
-	s, err := t.Box.Ledger.Shadow(r.ID)
+	s, err := t.Matters.Ledger.Shadow(r.ID)
 	if err != nil || s == nil {
 		return "", err
 	}
@@ -47,7 +47,7 @@ func (t *Turn) numberGivenBefore(r *domain.Record, op *envelope.Operation) (stri
 		if err != nil {
 			return "", err
 		}
-		if x.Verdict.Code == envelope.Conflict && lost.Origin == t.Box.Ledger.ID.Origin() && lost.Step == op.Step && lost.Epoch == r.Epoch {
+		if x.Verdict.Code == envelope.Conflict && lost.Origin == t.Matters.Ledger.ID.Origin() && lost.Step == op.Step && lost.Epoch == r.Epoch {
 			return records.Text(lost.Open[domain.InNumber]), nil
 		}
 	}

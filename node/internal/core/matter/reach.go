@@ -34,7 +34,7 @@ func (t *Turn) guardReach(by envelope.Actor, before, after *domain.Record, staff
 		if slices.Contains(had, a) || staffed(def.Family, a.Target, able) || !staffed(def.Family, a.Target, anybodyAt) {
 			continue
 		}
-		name := t.Box.Lookup.TargetName(p, a.Target)
+		name := t.Matters.Lookup.TargetName(p, a.Target)
 		if a.Next == "" {
 			wrong.Add(a.Path, "nobody_reads", name+"没有人能看到“"+def.Title.ZH+"”，请换一个单位或人员",
 				"Nobody there could read this kind of matter. Choose another office or person.")
@@ -60,7 +60,7 @@ func (t *Turn) guardElsewhere(d *Draft, r *domain.Record, wrong *errs.InputError
 	}
 	targets, _ := d.Values.Open[domain.InTargets].([]string)
 	for _, to := range targets {
-		if d.Step.Effect == domain.AskAssist && !t.Box.mayHelp(p, to, own) {
+		if d.Step.Effect == domain.AskAssist && !t.Matters.mayHelp(p, to, own) {
 			refuse("targets", to)
 		}
 	}

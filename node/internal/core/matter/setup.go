@@ -79,8 +79,8 @@ func (b *Matters) AdoptDefinition(ctx context.Context, c policy.Caller, yaml []b
 		return nil, err
 	}
 	c = c.One()
-	if r, err := b.Ledger.Did(c, func(r *domain.Record) bool { return r.ID == policy.DefinitionID(catalog.Hash(def)) }); r != nil ||
-		err != nil {
+	isDefinition := func(r *domain.Record) bool { return r.ID == policy.DefinitionID(catalog.Hash(def)) }
+	if r, err := b.Ledger.Did(c, isDefinition); r != nil || err != nil {
 		return def, err
 	}
 	if cur, ok := b.Ledger.Policy.Load().Current[def.ID]; ok && cur.Version >= def.Version {
@@ -95,6 +95,6 @@ func (b *Matters) AdoptDefinition(ctx context.Context, c policy.Caller, yaml []b
 
 // Technician returns the caller that stands for root at the box's own terminal.
 func (b *Matters) Technician() policy.Caller {
-	return policy.Caller{Subject: domain.Subject{Grants: []domain.Grant{{Role: domain.RoleTechnician,
-		Organisation: b.Ledger.ID.Organisation()}}}}
+	grant := domain.Grant{Role: domain.RoleTechnician, Organisation: b.Ledger.ID.Organisation()}
+	return policy.Caller{Subject: domain.Subject{Grants: []domain.Grant{grant}}}
 }

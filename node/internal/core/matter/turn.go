@@ -11,7 +11,7 @@ import (
 // Turn is the writer's turn, with what steps on matters need in it.
 type Turn struct {
 	*ledger.Turn
-	Box *Matters
+	Matters *Matters
 }
 
 // Transact runs fn in the writer's order and returns when its operations are
@@ -26,5 +26,5 @@ func (t *Turn) Record(id envelope.RecordID) (*domain.Record, error) {
 	if err != nil {
 		return nil, err
 	}
-	return t.Box.Ledger.Protect(r)
+	return t.Matters.Ledger.Protect(r)
 }

@@ -11,8 +11,11 @@ import (
 )
 
 // validate refuses a draft that breaks a rule which the fold cannot check, because it needs a text or a second record.
-// Every draft passes it, in the writer's turn or in a dry run, so a rule for all writes is one more guard in this list.
-// A guard finds the texts in d.Values.Text and gets a nil record for a creation. It must not block or change anything.
+// Every draft passes it, in the writer's turn or in a dry run, so a rule for all steps is one more guard in this list.
+//
+// Private texts, notes and file names are in d.Values.Text. Labels, such as the names of organisations, are strings in d.Values.Open.
+// A guard sees neither the content of an attachment nor a text that is quoted in its encrypted form.
+// It gets a nil record for a creation, and must not block or change anything.
 func (t *Turn) validate(d *Draft, r *domain.Record) error {
 	p := t.Policy()
 	if err := cmp.Or(
@@ -61,7 +64,7 @@ func (t *Turn) guardByKind(d *Draft, r *domain.Record) error {
 }
 
 func (t *Turn) guardByFeatures(d *Draft, r *domain.Record, wrong *errs.InputError) {
-	for _, hook := range t.Box.StepHooks.Steps {
+	for _, hook := range t.Matters.StepHooks.Steps {
 		if hook.Validate != nil {
 			hook.Validate(t, d, r, wrong)
 		}

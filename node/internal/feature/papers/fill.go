@@ -62,8 +62,8 @@ func (b *Papers) printout(c policy.Caller, id envelope.RecordID, paper string) (
 		out.Title, out.Loose = cmp.Or(r.Number, def.Title.ZH)+"全部文书", true
 	}
 	details := map[string]string{"paper": paper, "masked": strconv.FormatBool(out.Masked)}
-	return out,
-		b.app.Audit.AuditUser(c.User, audit.Entry{Action: "print", ObjectKind: def.ID, Object: id.String(), Result: "ok", Details: details})
+	entry := audit.Entry{Action: "print", ObjectKind: def.ID, Object: id.String(), Result: "ok", Details: details}
+	return out, b.app.Audit.AuditUser(c.User, entry)
 }
 
 // fingerprint tells two prints of a record apart when it changed between.

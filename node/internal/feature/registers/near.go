@@ -152,7 +152,7 @@ func (b *Registers) open(c *route.Call, in PictureInput) (out OpenedPicture, err
 		return out, wrong
 	}
 	out.Link = link.String()
-	return out,
-		b.app.Audit.AuditUser(c.Caller.User, audit.Entry{Action: "open_picture", ObjectKind: def.ID, Object: in.Entry, Reason: in.Reason,
-			Address: c.Session.Address, Result: "ok", Details: details})
+	entry := audit.Entry{Action: "open_picture", ObjectKind: def.ID, Object: in.Entry, Reason: in.Reason,
+		Address: c.Session.Address, Result: "ok", Details: details}
+	return out, b.app.Audit.AuditUser(c.Caller.User, entry)
 }

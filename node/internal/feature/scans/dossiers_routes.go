@@ -239,7 +239,7 @@ func (d *dossiers) discard(c *route.Call, in DossierIDs) (route.None, error) {
 	if err := d.remove(rows); err != nil {
 		return route.None{}, err
 	}
-	return route.None{},
-		d.app.Audit.AuditUser(c.Caller.User, audit.Entry{Action: "import_discard", ObjectKind: records.KindMediation, Result: "ok",
-			Details: map[string]string{"rows": strconv.Itoa(len(rows))}})
+	entry := audit.Entry{Action: "import_discard", ObjectKind: records.KindMediation, Result: "ok",
+		Details: map[string]string{"rows": strconv.Itoa(len(rows))}}
+	return route.None{}, d.app.Audit.AuditUser(c.Caller.User, entry)
 }

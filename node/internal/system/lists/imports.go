@@ -326,6 +326,9 @@ func failedSentence(err error) domain.Text {
 	if errors.As(err, &row) {
 		return row.sentence()
 	}
+	if wrong, ok := errors.AsType[*errs.InputError](err); ok && len(wrong.Fields) > 0 { // The import's own record was refused.
+		return wrong.Fields[0].Message
+	}
 	return domain.Text{
 		ZH: "导入期间数据有变化或本机正在停止，已全部撤销。请重新上传并检查",
 		EN: "Something changed meanwhile, or the box was stopping; everything was undone. Upload and check again.",
