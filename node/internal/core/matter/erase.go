@@ -67,6 +67,9 @@ func (b *Matters) DestroyErased(ctx context.Context) error {
 		}
 		defer lock.Unlock()
 	}
+	if pending, err = b.Ledger.Store.Erasings(); err != nil || len(pending) == 0 { // Another run may have held the locks meanwhile.
+		return err
+	}
 	for _, stage := range ErasureStages {
 		if b.Ledger.Opts.Erasing != nil {
 			err = b.Ledger.Opts.Erasing(stage.Name)
