@@ -224,9 +224,7 @@ func TestRestoreLeavesAnErasuresDatesAlone(t *testing.T) {
 		restored := p
 		restored.countyBox = restoreLater(t, p.countyBox, archive, key, false)
 		restored.expectErasedAfter(0, "done")
-		// The restored box takes the date from the audit entry, which was written a moment before the erasure was finished.
-		got, due := restored.page("waiting").Erasing.Until, restored.page("done").Erasure.Until
-		if got != end || due > backupsDue || due < backupsDue-time.Minute.Milliseconds() {
+		if got, due := restored.page("waiting").Erasing.Until, restored.page("done").Erasure.Until; got != end || due != backupsDue {
 			t.Errorf("the end has moved by %d ms, and the date for old backups by %d ms", got-end, due-backupsDue)
 		}
 		return restored

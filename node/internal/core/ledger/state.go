@@ -203,10 +203,11 @@ func (b *Ledger) OriginHash() envelope.Hash { return b.ID.Origin() }
 func DropStore(dir string) error { return store.Drop(filepath.Join(dir, "store.db")) }
 
 // AuditSystem writes to the audit log; an entry that cannot be written fails what
-// it was to witness.
+// it was to witness. An entry without a time gets the present one.
 func (b *Ledger) AuditSystem(e audit.Entry) error {
-	now, _ := b.Clock.Now()
-	e.At = now
+	if e.At == 0 {
+		e.At, _ = b.Clock.Now()
+	}
 	e, err := b.sealTyped(e)
 	if err != nil {
 		return err

@@ -269,6 +269,7 @@ func (b *Matters) finishRestored(ctx context.Context, pending []store.Erasing) (
 }
 
 func (b *Matters) finishTogether(some []store.Erasing) error {
+	now, _ := b.Ledger.Clock.Now() // A restored box reads this date from the audit entries.
 	for _, e := range some {
 		r, err := b.Ledger.StoredRecord(e.Record)
 		if err != nil {
@@ -276,13 +277,12 @@ func (b *Matters) finishTogether(some []store.Erasing) error {
 		}
 		err = b.Ledger.AuditUser(
 			envelope.RecordID{},
-			audit.Entry{Action: actionErased, ObjectKind: r.Definition.ID, Object: r.ID.String(), Result: "ok"},
+			audit.Entry{At: now, Action: actionErased, ObjectKind: r.Definition.ID, Object: r.ID.String(), Result: "ok"},
 		)
 		if err != nil {
 			return err
 		}
 	}
-	now, _ := b.Ledger.Clock.Now()
 	return b.finishAt(some, now)
 }
 
