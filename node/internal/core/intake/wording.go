@@ -135,7 +135,7 @@ func (in Intake) readersOfWording(v *view.Viewer, r *domain.Record, s wordingSta
 	for _, said := range s.unworded {
 		targets = append(targets, withheldFrom(v.Policy, said.from, reached(r))...)
 	}
-	slices.Sort(targets)
+	slices.SortFunc(targets, v.Policy.Compare)
 	if len(targets) == 0 && records.Responded(r) {
 		return v.Say("参加应急响应的单位", "The units of the response")
 	}

@@ -11,7 +11,7 @@ import (
 // mediator of it can sign in, and otherwise the township's.
 func (p *Policy) CommitteeFor(tenant, village string) string {
 	under := func(parent string) []string {
-		return slices.DeleteFunc(slices.Clone(p.children[parent]), func(code string) bool {
+		return slices.DeleteFunc(p.childrenByCode(parent), func(code string) bool {
 			o := p.ByCode[code]
 			return o == nil || o.Closed || o.Level != domain.LevelCommittee
 		})

@@ -114,8 +114,8 @@ func (p *Policy) UnitsNamed(tenant, name string) []string {
 		return []string{tenant}
 	}
 	best, units := 0, []string{}
-	for _, code := range p.Within(tenant) {
-		o := p.ByCode[code]
+	for queue := []string{tenant}; len(queue) > 0; queue = append(queue[1:], p.childrenByCode(queue[0])...) {
+		o := p.ByCode[queue[0]]
 		if o == nil || o.Closed || o.Level != domain.LevelStation && o.Level != domain.LevelCommittee {
 			continue
 		}
@@ -129,7 +129,7 @@ func (p *Policy) UnitsNamed(tenant, name string) []string {
 			fits = 1
 		}
 		if fits > best {
-			best, units = fits, []string{code}
+			best, units = fits, []string{o.Code}
 		}
 	}
 	return units
@@ -229,7 +229,7 @@ const mostGrids = 150
 func (p *Policy) WithGrids(orgs []string) []string {
 	out := slices.Clone(orgs)
 	for _, village := range orgs {
-		for _, code := range p.children[village] {
+		for _, code := range p.childrenByCode(village) {
 			if o := p.ByCode[code]; o != nil && o.Level == domain.LevelGrid && !o.Closed && len(out) < mostGrids {
 				out = append(out, code)
 			}

@@ -54,6 +54,8 @@ type Organisation struct {
 	renamings   []domain.Entry
 	closure     closure
 	predecessor string
+	createdAt   int64
+	createdBy   envelope.OpID
 }
 
 // Policy is the folded state of accounts, organisations, definitions and
@@ -63,7 +65,7 @@ type Policy struct {
 	Version     uint64 // sequence of the last operation folded in
 	ByCode      map[string]*Organisation
 	rivals      map[string][]*Organisation // every record that names the code, the one that counts first
-	children    map[string][]string        // sorted codes
+	children    map[string][]string        // codes, in the order of compareSiblings
 	loose       []string                   // sorted, see IsLoose
 	claims      []codeClaim
 	Accounts    map[envelope.RecordID]*Account
@@ -334,7 +336,10 @@ func (p *Policy) absorbOrganisation(r *domain.Record) {
 	o := &Organisation{Organisation: domain.Organisation{Code: r.Text("code"), Parent: r.Text("parent"), Level: r.Text("level")},
 		Record: r.ID, Name: r.Text("name"), Abbr: r.Text("abbr"), Phone: r.Text("phone"), Lng: r.Int("point/lng"), Lat: r.Int("point/lat"),
 		Aliases: r.List("aliases"), Closed: r.State == organisationRetired, custodian: r.Custodian, renamings: renamings(r),
-		closure: closureOf(r), predecessor: r.Text("predecessor"), Version: domain.OpText(r.LastA)}
+		closure: closureOf(r), predecessor: r.Text("predecessor"), Version: domain.OpText(r.LastA), createdAt: r.CreatedAt}
+	if len(r.Steps) > 0 {
+		o.createdBy = r.Steps[0].Op
+	}
 	rivals := slices.DeleteFunc(slices.Clone(p.rivals[o.Code]), func(other *Organisation) bool { return other.Record == o.Record })
 	at, _ := slices.BinarySearchFunc(rivals, o, p.compareRivals)
 	p.rivals[o.Code] = slices.Insert(rivals, at, o)
@@ -382,7 +387,7 @@ func (p *Policy) place(code string) {
 		delete(p.ByCode, code)
 	}
 	p.noteLoose(code, now)
-	if old != nil && now != nil && old.Parent == now.Parent {
+	if old != nil && now != nil && old.Parent == now.Parent && compareSiblings(old, now) == 0 {
 		return
 	}
 	if old != nil {
@@ -390,7 +395,7 @@ func (p *Policy) place(code string) {
 	}
 	if now != nil {
 		siblings := slices.Clone(p.children[now.Parent])
-		at, _ := slices.BinarySearch(siblings, code)
+		at, _ := slices.BinarySearchFunc(siblings, now, func(c string, o *Organisation) int { return compareSiblings(p.ByCode[c], o) })
 		p.children[now.Parent] = slices.Insert(siblings, at, code)
 	}
 }
@@ -515,7 +520,7 @@ func (p *Policy) absorbCalendar(r *domain.Record) error {
 	return err
 }
 
-// Within lists org and everything below it.
+// Within lists org and everything below it, level by level. Siblings stand in the order of Compare.
 func (p *Policy) Within(org string) []string {
 	out := []string{org}
 	for i := 0; i < len(out); i++ {

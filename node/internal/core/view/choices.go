@@ -39,7 +39,7 @@ func (v *Viewer) Choices(ctx context.Context, id envelope.RecordID, stepID, key 
 		return v.otherRecords(ctx, def, step, r)
 	}
 	targets, err := v.Box.Matters.Destinations(v.Policy, v.Caller, def, step, r)
-	for _, target := range targets {
+	for _, target := range slices.SortedFunc(slices.Values(targets), v.Policy.Compare) {
 		out.Choices = append(out.Choices, api.AskChoice{Value: target, Title: v.TargetName(target)})
 	}
 	return out, err

@@ -2,6 +2,7 @@ package assessment
 
 import (
 	"cmp"
+	"math"
 	"reflect"
 	"slices"
 
@@ -142,11 +143,22 @@ func (a *assessment) show(route.None) (Assessment, error) {
 		out.Result.Cover = today.Cover
 		out.Result.Scores = slices.DeleteFunc(out.Result.Scores, func(s Score) bool { return !slices.Contains(a.units, s.Unit) })
 	}
+	slices.SortFunc(out.Result.Scores, func(x, y Score) int {
+		return cmp.Or(cmp.Compare(y.merit(), x.merit()), a.view.Policy.Compare(x.Unit, y.Unit))
+	})
 	days.To = max(days.From, days.To) // of a year to come
 	for _, s := range out.Result.Scores {
 		out.Units = append(out.Units, a.beside(s, today.Scores, days))
 	}
 	return out, err
+}
+
+// merit ranks a score. The unrated stand last, whatever their points.
+func (s Score) merit() int64 {
+	if s.Unrated {
+		return math.MinInt64
+	}
+	return s.Points
 }
 
 // beside compares a score with today's, and has its lines open their rows.

@@ -159,7 +159,7 @@ func (b *Callouts) callable(c *route.Call, _ route.None) (CallableList, error) {
 		out.Items = append(out.Items, b.describe(g, id))
 	}
 	slices.SortFunc(out.Items, func(x, y Callable) int {
-		return cmp.Or(strings.Compare(x.Unit, y.Unit), strings.Compare(x.Name, y.Name), strings.Compare(x.ID, y.ID))
+		return cmp.Or(p.Compare(x.Unit, y.Unit), strings.Compare(x.Name, y.Name), strings.Compare(x.ID, y.ID))
 	})
 	if err != nil {
 		return out, err

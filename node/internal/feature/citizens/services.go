@@ -38,7 +38,7 @@ func (b *Citizens) services(tenant string) (out []wire.Service, err error) {
 		values, err := b.publicWords(r, domain.FieldTitle, "place", "hours", "phone", "papers", fieldContent)
 		text := func(key string) string { return values[key].String() }
 		s := wire.Service{ID: r.ID.String(), Class: class.Code, Section: domain.Text{ZH: class.ZH, EN: class.EN},
-			Title: text(domain.FieldTitle), Village: p.Name(r.Text(domain.FieldVillage)), Place: text("place"), Hours: text("hours"),
+			Title: text(domain.FieldTitle), Village: r.Text(domain.FieldVillage), Place: text("place"), Hours: text("hours"),
 			Phone: text("phone"), Papers: text("papers"), Text: text(fieldContent), Wish: r.Text("application")}
 		if s.Wish == "" && s.Class == kindService {
 			s.Wish = wire.WishErrand
@@ -53,8 +53,11 @@ func (b *Citizens) services(tenant string) (out []wire.Service, err error) {
 		return slices.IndexFunc(classes.Codes, func(c domain.Code) bool { return c.Code == s.Class })
 	}
 	slices.SortFunc(out, func(x, y wire.Service) int {
-		return cmp.Or(rank(x)-rank(y), cmp.Compare(x.Village, y.Village), cmp.Compare(x.Title, y.Title), cmp.Compare(x.ID, y.ID))
+		return cmp.Or(rank(x)-rank(y), p.Compare(x.Village, y.Village), cmp.Compare(x.Title, y.Title), cmp.Compare(x.ID, y.ID))
 	})
+	for i := range out {
+		out[i].Village = p.Name(out[i].Village)
+	}
 	return out[:min(len(out), mostServices)], err
 }
 

@@ -7,7 +7,6 @@ import (
 	"encoding/json"
 	"errors"
 	"slices"
-	"strings"
 	"time"
 
 	"github.com/fengqiao/fengqiao/cluster/envelope"
@@ -86,7 +85,6 @@ func (b *Citizens) siteOf(tenant string) (wire.Site, error) {
 			site.Offices = append(site.Offices, wire.Office{Name: o.Name, Phone: o.Phone})
 		}
 	}
-	slices.SortFunc(site.Villages, func(x, y wire.Village) int { return strings.Compare(x.Code, y.Code) })
 	var err, failed error
 	site.News, err = b.published(p, tenant, kindNotice, publishedAt)
 	site.Rules, failed = b.published(p, tenant, kindCovenant, b.covenantShownSince)

@@ -42,6 +42,7 @@ type DangerZone struct {
 	Village    string `json:"village"` // by name
 	Households int    `json:"households"`
 	Near       bool   `json:"near,omitempty"` // it lies in the village of the response
+	code       string // of the village
 }
 
 // Evacuation is the list of one danger zone. Its last household has no name, and counts those who are not on the list.
@@ -159,10 +160,13 @@ func (f evacuations) showAll(c policy.Caller, response *domain.Record) (Evacuati
 	e, err := incident.Of(f.app).Evacuation(response, incident.Latest)
 	calls, unread := f.callsOf(e.Lists)
 	err = errors.Join(err, unread)
-	for _, village := range slices.Sorted(maps.Keys(calls)) {
+	for _, village := range slices.SortedFunc(maps.Keys(calls), p.Compare) {
 		out.Calls = append(out.Calls, f.showCall(c, response.Custodian, village, calls[village]))
 	}
-	for _, list := range e.Lists {
+	byVillage := func(x, y incident.List) int {
+		return p.Compare(x.Text(domain.FieldVillage), y.Text(domain.FieldVillage))
+	}
+	for _, list := range slices.SortedStableFunc(slices.Values(e.Lists), byVillage) {
 		shown, unread := f.show(list, response)
 		out.Items, err = append(out.Items, shown), errors.Join(err, unread)
 	}
@@ -187,9 +191,10 @@ func (f evacuations) showAll(c policy.Caller, response *domain.Record) (Evacuati
 			return err
 		}
 		out.Zones = append(out.Zones, DangerZone{zone.ID.String(), records.Text(values[domain.FieldTitle]), p.Name(village),
-			len(households), village == response.Text(domain.FieldVillage)})
+			len(households), village == response.Text(domain.FieldVillage), village})
 		return err
 	})
+	slices.SortStableFunc(out.Zones, func(x, y DangerZone) int { return p.Compare(x.code, y.code) })
 	return out, err
 }
 

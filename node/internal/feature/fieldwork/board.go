@@ -22,7 +22,7 @@ type RoundBoard struct {
 	Items []Round `json:"items"`
 }
 
-// Round is a plan with its units in the order of their codes. Nothing ranks them.
+// Round is a plan with its units in their usual order. Nothing ranks them.
 type Round struct {
 	RoundHead
 	Units []RoundUnit `json:"units"`
@@ -96,7 +96,7 @@ func (b Fieldwork) units(c policy.Caller, plan *rounds.Plan, period rounds.Perio
 	}
 	p, out := b.app.Node.Policy(), []RoundUnit{}
 	tasks := slices.DeleteFunc(b.rounds.Tasks(plan, stops), func(t rounds.Task) bool { return !answersFor(p, c, t.Unit) })
-	slices.SortStableFunc(tasks, func(x, y rounds.Task) int { return strings.Compare(x.Unit, y.Unit) })
+	slices.SortStableFunc(tasks, func(x, y rounds.Task) int { return p.Compare(x.Unit, y.Unit) })
 	for _, t := range tasks {
 		if len(out) == 0 || out[len(out)-1].Code != t.Unit {
 			out = append(out, RoundUnit{t.Unit, p.Name(t.Unit), b.app.Directory.UnitPhone(p, t.Unit), []string{}, []CheckIn{}})

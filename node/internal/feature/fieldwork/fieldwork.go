@@ -3,7 +3,6 @@
 package fieldwork
 
 import (
-	"cmp"
 	"slices"
 
 	"github.com/fengqiao/fengqiao/cluster/envelope"
@@ -83,7 +82,7 @@ func (b Fieldwork) phonebook(c *route.Call, _ route.None) (Phonebook, error) {
 				Organisation: acc.Home})
 		}
 	}
-	slices.SortStableFunc(out.Items[offices:], func(x, y PhonebookLine) int { return cmp.Compare(x.Office, y.Office) })
+	slices.SortStableFunc(out.Items[offices:], func(x, y PhonebookLine) int { return p.Compare(x.Organisation, y.Organisation) })
 	return out, nil
 }
 

@@ -94,7 +94,7 @@ func (r *reading) seen(q tally.Query) (types map[part]figure.Value, all figure.V
 const noType = "-"
 
 func (r *reading) typeBars(q tally.Query, types map[part]figure.Value) (out []FigureValue) {
-	for _, p := range largest(types, mostBars, func(p part) int64 { return types[p].N }) {
+	for _, p := range r.largest(types, mostBars, func(p part) int64 { return types[p].N }) {
 		q.Kind = p.kind
 		v := r.show(q, p.code, r.view.KindTitle(p.kind)+" · "+r.title(figure.ByType, p), types[p])
 		v.Rows += "&type=" + url.QueryEscape(cmp.Or(p.code, noType))

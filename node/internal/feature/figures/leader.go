@@ -6,6 +6,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/core/policy"
 	"github.com/fengqiao/fengqiao/node/internal/core/route"
 	"github.com/fengqiao/fengqiao/node/internal/core/tally"
+	"slices"
 )
 
 // LeaderPage is what a leader looks at.
@@ -104,7 +105,8 @@ func (r *reading) load() []LeaderPlace {
 		add(h.Code, h.Known())
 	}
 	if !r.county() {
-		for _, code := range policy.UnitsSince(r.view.Policy, r.of, domain.LevelVillage, 0) {
+		villages := policy.UnitsSince(r.view.Policy, r.of, domain.LevelVillage, 0)
+		for _, code := range slices.SortedFunc(slices.Values(villages), r.view.Policy.Compare) {
 			add(code, r.tenants[0].Known())
 		}
 	}
@@ -117,7 +119,7 @@ func (r *reading) late() []LeaderLate {
 		by = byTownship
 	}
 	all := r.sums(q, by)
-	units := largest(all, len(all), func(p part) int64 { return all[p].N })
+	units := r.largest(all, len(all), func(p part) int64 { return all[p].N })
 	out := make([]LeaderLate, len(units))
 	for i, p := range units {
 		out[i].All = r.showPart(q, by, p, all[p])
@@ -134,7 +136,7 @@ func (r *reading) late() []LeaderLate {
 func (r *reading) rising(days figure.Period) []FigureValue {
 	q, out := r.Over("reported", days), []FigureValue{}
 	now, was := r.sums(q, figure.ByType), r.sums(during(q, days.Back(fourWeeks)), figure.ByType)
-	for _, p := range largest(now, mostBars, func(p part) int64 { return now[p].N - was[p].N - 1 }) { // one more is chance
+	for _, p := range r.largest(now, mostBars, func(p part) int64 { return now[p].N - was[p].N - 1 }) { // one more is chance
 		out = append(out, r.showPart(q, figure.ByType, p, now[p]).against(was[p].N))
 	}
 	return out

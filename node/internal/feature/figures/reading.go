@@ -155,10 +155,10 @@ func (r *reading) showPart(q tally.Query, by figure.By, p part, v figure.Value) 
 }
 
 // largest are the first parts by a weight; those of no weight are left out.
-func largest(sums map[part]figure.Value, most int, weight func(part) int64) []part {
+func (r *reading) largest(sums map[part]figure.Value, most int, weight func(part) int64) []part {
 	parts := slices.DeleteFunc(slices.Collect(maps.Keys(sums)), func(p part) bool { return weight(p) <= 0 })
 	slices.SortFunc(parts, func(a, b part) int {
-		return cmp.Or(cmp.Compare(weight(b), weight(a)), cmp.Compare(a.code, b.code), cmp.Compare(a.kind, b.kind))
+		return cmp.Or(cmp.Compare(weight(b), weight(a)), r.view.Policy.Compare(a.code, b.code), cmp.Compare(a.kind, b.kind))
 	})
 	return parts[:min(len(parts), most)]
 }
@@ -170,7 +170,7 @@ func (r *reading) split(q tally.Query, by figure.By, most int, before *figure.Pe
 	if before != nil {
 		was = r.sums(during(q, *before), by)
 	}
-	for _, p := range largest(now, most, func(p part) int64 { return max(now[p].N, now[p].Of) }) {
+	for _, p := range r.largest(now, most, func(p part) int64 { return max(now[p].N, now[p].Of) }) {
 		v := r.showPart(q, by, p, now[p])
 		if before != nil {
 			v = v.against(was[p].N)

@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"context"
 	"crypto/rand"
-	"maps"
 	"slices"
 	"strings"
 
@@ -18,11 +17,11 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/core/view"
 )
 
-// Organisations gives the tree, in order of code.
+// Organisations gives the tree, in the order of Policy.Compare.
 func (b *MasterData) Organisations() api.OrganisationList {
 	p := b.app.Node.Policy()
 	out := api.OrganisationList{Items: []api.Organisation{}}
-	for _, code := range slices.Sorted(maps.Keys(p.ByCode)) {
+	for _, code := range p.Ordered() {
 		out.Items = append(out.Items, view.Describe(p, code))
 	}
 	return out
@@ -83,7 +82,7 @@ func (b *MasterData) People(role string) api.PersonList {
 		return ""
 	}
 	slices.SortFunc(out.Items, func(x, y api.Person) int {
-		return cmp.Or(cmp.Compare(otherTenant(x), otherTenant(y)), strings.Compare(x.Pinyin+x.ID, y.Pinyin+y.ID))
+		return cmp.Or(p.Compare(otherTenant(x), otherTenant(y)), strings.Compare(x.Pinyin+x.ID, y.Pinyin+y.ID))
 	})
 	return out
 }

@@ -139,7 +139,7 @@ func (t tally) sorted(v *view.Viewer) []api.FacetCount {
 		list = append(list, api.FacetCount{Code: code, Text: text, Count: value.count})
 	}
 	slices.SortFunc(list, func(a, b api.FacetCount) int {
-		return cmp.Or(cmp.Compare(b.Count, a.Count), strings.Compare(a.Code, b.Code))
+		return cmp.Or(cmp.Compare(b.Count, a.Count), v.Policy.Compare(a.Code, b.Code))
 	})
 	return list
 }

@@ -215,7 +215,7 @@ func (q *request) readers(ctx context.Context, review decided) (map[string]map[s
 // offices says which offices read a record, and to which it was sent.
 func (q *request) offices(r *domain.Record, read map[string]int64) []DataPassage {
 	var readers, receivers []string
-	for _, office := range slices.Sorted(maps.Keys(read)) {
+	for _, office := range slices.SortedFunc(maps.Keys(read), q.view.Policy.Compare) {
 		readers = append(readers, q.view.Policy.Name(office)+"（最近一次 "+day(read[office])+"）")
 	}
 	for _, e := range r.Steps {
@@ -228,7 +228,7 @@ func (q *request) offices(r *domain.Record, read map[string]int64) []DataPassage
 		receivers = append(receivers, a.Organisation)
 	}
 	var names []string
-	for _, office := range slices.Compact(slices.Sorted(slices.Values(receivers))) {
+	for _, office := range slices.Compact(slices.SortedFunc(slices.Values(receivers), q.view.Policy.Compare)) {
 		if _, isOffice := q.view.Policy.ByCode[office]; isOffice && office != r.Custodian {
 			names = append(names, q.view.Policy.Name(office))
 		}

@@ -113,7 +113,7 @@ func (m *mediation) reason(v *view.Viewer, def *domain.Definition) string {
 // committees returns those of a petition's tenant, its own first: a petition is often about the village.
 func committees(p *policy.Policy, r *domain.Record) (codes []string) {
 	first := p.CommitteeFor(r.Custodian, "")
-	for _, code := range append([]string{first}, slices.Sorted(maps.Keys(p.ByCode))...) {
+	for _, code := range append([]string{first}, p.Within(r.Custodian)...) {
 		if o := p.ByCode[code]; o != nil && !o.Closed && o.Level == domain.LevelCommittee && p.TenantOf(code) == r.Custodian &&
 			(code == first || p.Peopled(code)) && !slices.Contains(codes, code) {
 			codes = append(codes, code)

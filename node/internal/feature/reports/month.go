@@ -238,6 +238,7 @@ func (v *viewer) report(m *monthly) (api.Report, error) {
 		return &t
 	}
 	out.Places = *show("places", domain.Text{ZH: "按地区", EN: "By place"}, place)
+	slices.SortFunc(out.Places.Rows, func(a, b api.ReportRow) int { return v.view.Policy.Compare(a.Code, b.Code) })
 	out.Types = *show("types", domain.Text{ZH: "按类别", EN: "By type"}, kind)
 	out.Statistics = show("statistics", domain.Text{ZH: "按统计类别", EN: "By statistics type"}, statistics)
 	out.Sources = show("sources", domain.Text{ZH: "按来源", EN: "By source"}, source)

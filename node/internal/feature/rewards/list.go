@@ -75,6 +75,7 @@ type RewardPerson struct {
 	Earned  int64        `json:"earned"`
 	Paid    int64        `json:"paid"`  // what the cap leaves of it
 	Lines   []RewardLine `json:"lines"` // for the centre and that person; the justice office gets those of cases
+	home    string       // the code of Unit
 }
 
 func (l *list) people() (out []RewardPerson, total int64) {

@@ -46,7 +46,9 @@ func (m *month) show(route.None) (out RewardList, err error) {
 			return out, err
 		}
 	}
-	slices.SortFunc(out.People, func(a, b RewardPerson) int { return cmp.Or(cmp.Compare(a.Unit, b.Unit), cmp.Compare(a.Name, b.Name)) })
+	slices.SortFunc(out.People, func(a, b RewardPerson) int {
+		return cmp.Or(m.view.Policy.Compare(a.home, b.home), cmp.Compare(a.Name, b.Name))
+	})
 	if m.record.State != stateNone {
 		out.Version, out.DrawnBy = lookup.Version(m.record), m.app.Directory.StaffName(records.LastStep(m.record, "draw").Actor.User)
 	}
@@ -60,7 +62,8 @@ func (m *month) show(route.None) (out RewardList, err error) {
 
 func (m *month) name(p *RewardPerson) {
 	if p.Name = m.view.AccountName(p.Account); m.account(p.Account) != nil {
-		p.Unit = m.view.Policy.Name(m.account(p.Account).Home)
+		p.home = m.account(p.Account).Home
+		p.Unit = m.view.Policy.Name(p.home)
 	}
 	if !m.keeps && p.Account != m.view.Caller.User.String() {
 		checks := m.view.Policy.IsJusticeOfficer(m.view.Caller, m.home)

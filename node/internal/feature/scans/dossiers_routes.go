@@ -129,7 +129,6 @@ func (d *dossiers) committees(tenant string) []DossierChoice {
 			out = append(out, DossierChoice{code, o.Name})
 		}
 	}
-	slices.SortFunc(out, func(a, b DossierChoice) int { return strings.Compare(a.Code, b.Code) })
 	return out
 }
 

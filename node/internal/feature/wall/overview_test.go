@@ -133,8 +133,8 @@ func TestOverviewNamesWhoIsMissing(t *testing.T) {
 	top.Ledger.ConnectReach(&fixture.Reach{Links: map[string]countylink.TenantLink{fixture.Fengqiao: {Heard: heard}}})
 	name, gap := top.Ledger.Policy.Load().Name(fixture.Fengqiao), top.Ledger.Policy.Load().Name(fixture.Diankou)
 	o := overview(top, "officer", "")
-	if o.AsOf != heard || !slices.Equal(o.Silent, []string{name}) || !slices.Equal(o.Missing, []string{gap}) || o.Places[1].Open != nil ||
-		*o.Places[2].Open != 1 {
+	if o.AsOf != heard || !slices.Equal(o.Silent, []string{name}) || !slices.Equal(o.Missing, []string{gap}) || o.Places[2].Open != nil ||
+		*o.Places[1].Open != 1 {
 		t.Errorf("%+v", o)
 	}
 	if w := snapshot(top); w.AsOf != heard || !slices.Equal(w.Silent, o.Silent) || !slices.Equal(w.Missing, o.Missing) {

@@ -536,7 +536,7 @@ func (v *wallView) wallCards(w *api.WallSnapshot) error {
 	if err != nil {
 		return err
 	}
-	for _, code := range slices.Sorted(maps.Keys(sums)) {
+	for _, code := range slices.SortedFunc(maps.Keys(sums), v.view.Policy.Compare) {
 		w.Cards = append(w.Cards, *sums[code])
 	}
 	slices.SortStableFunc(w.Cards, func(a, b api.WallCards) int {

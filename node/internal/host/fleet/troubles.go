@@ -160,7 +160,7 @@ func (r *Reporter) judged(s cluster.Status, governs bool, lang string) []api.Cou
 		boxes = append(boxes, box)
 	}
 	slices.SortStableFunc(boxes, func(a, b api.CountyBox) int {
-		return cmp.Or(slices.Compare(ranks[a.Origin], ranks[b.Origin]), cmp.Compare(a.Organisation, b.Organisation))
+		return cmp.Or(slices.Compare(ranks[a.Origin], ranks[b.Origin]), r.box.Ledger.Policy.Load().Compare(a.Organisation, b.Organisation))
 	})
 	return boxes
 }

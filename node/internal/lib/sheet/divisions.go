@@ -53,9 +53,9 @@ type Division struct {
 	Row      int      // of the list
 }
 
-// Divisions is a checked list, by code.
+// Divisions is a checked list.
 type Divisions struct {
-	List    []Division // parents before children
+	List    []Division // level by level, and within a level as the rows stand
 	Named   bool       // the list has a column of former names of its own
 	byCode  map[string]*Division
 	byName  map[string][]string
@@ -181,7 +181,7 @@ func (b *divisionBuilder) add(r Record) {
 		return
 	}
 	b.point(&v, text("lng"), text("lat"))
-	b.d.byCode[v.Code] = &v
+	b.d.byCode[v.Code], b.d.List = &v, append(b.d.List, v)
 }
 
 // madeCode matches the code that a box gives a village which was added without its national one.
@@ -302,12 +302,7 @@ func FormatDegrees(n int64) string {
 
 // link checks parents and puts the list in order.
 func (b *divisionBuilder) link() {
-	for _, v := range b.d.byCode {
-		b.d.List = append(b.d.List, *v)
-	}
-	slices.SortFunc(b.d.List, func(x, y Division) int {
-		return cmp.Or(cmp.Compare(rank(x.Level), rank(y.Level)), cmp.Compare(x.Code, y.Code))
-	})
+	slices.SortStableFunc(b.d.List, func(x, y Division) int { return cmp.Compare(rank(x.Level), rank(y.Level)) })
 	if len(b.d.List) == 0 {
 		return
 	}
@@ -439,15 +434,15 @@ func (d *Divisions) Find(text string) []string {
 	spellings := placeSpellings(name)
 	for _, s := range spellings {
 		if found := d.named(s); len(found) > 0 {
-			return found
+			return slices.Sorted(slices.Values(found))
 		}
 		if found := d.findWithin(s); len(found) > 0 {
-			return found
+			return slices.Sorted(slices.Values(found))
 		}
 	}
 	for _, s := range spellings {
 		if found := d.shortened(s); len(found) > 0 {
-			return found
+			return slices.Sorted(slices.Values(found))
 		}
 	}
 	return nil

@@ -89,7 +89,7 @@ func Named(v *view.Viewer, counts Counts) map[string][]api.FacetCount {
 			}
 		}
 		slices.SortFunc(list, func(a, b api.FacetCount) int {
-			return cmp.Or(cmp.Compare(b.Count, a.Count), strings.Compare(a.Code, b.Code))
+			return cmp.Or(cmp.Compare(b.Count, a.Count), v.Policy.Compare(a.Code, b.Code))
 		})
 		out[Names[i]] = list
 	}

@@ -1,6 +1,7 @@
 package lists
 
 import (
+	"cmp"
 	"context"
 	"encoding/json"
 	"errors"
@@ -39,6 +40,8 @@ type listedVillage struct {
 	// Changed is when the county changed the row, in Unix milliseconds. A change is entered once, so the township
 	// can correct it afterwards. A row without it only adds a village that the township lacks.
 	Changed int64 `json:"changed,omitempty"`
+	// Position is the row's place on the list, from 1. Townships enter their villages in that order. Older releases wrote none.
+	Position int `json:"position,omitempty"`
 }
 
 func listed(d Division) listedVillage {
@@ -88,7 +91,30 @@ func (b *Lists) PublishVillages(ctx context.Context) error {
 		village := listedVillage{Code: code, Name: o.Name, Parent: o.Parent, Abbr: o.Abbr, Lng: o.Lng, Lat: o.Lat, Aliases: o.Aliases}
 		rows = append(rows, facts.Entry{Key: listedKey(township, code), Value: village})
 	}
-	return b.countyList.PutAll(ctx, b.Ledger.Organisation(), rows)
+	return b.listVillages(ctx, b.Ledger.Organisation(), rows)
+}
+
+// listVillages writes rows of the county's list. New ones go to its end, and the others keep their positions.
+func (b *Lists) listVillages(ctx context.Context, county string, rows []facts.Entry) error {
+	all, err := b.countyList.Scan(county, listedPrefix)
+	if err != nil {
+		return err
+	}
+	last := len(all)
+	for i, row := range rows {
+		var before listedVillage
+		known, err := b.countyList.Get(county, row.Key, &before)
+		if err != nil {
+			return err
+		}
+		village, _ := row.Value.(listedVillage)
+		if village.Position = before.Position; !known {
+			last++
+			village.Position = last
+		}
+		rows[i].Value = village
+	}
+	return b.countyList.PutAll(ctx, county, rows)
 }
 
 // takeVillages enters the county's list for each township that this box writes for, and exchanges the townships' details.
@@ -108,13 +134,16 @@ func (b *Lists) takeVillagesOf(ctx context.Context, county, township string) err
 	if err != nil {
 		return err
 	}
-	var due []Division
-	var taken []facts.Entry
-	for _, row := range rows {
-		var village listedVillage
-		if err := json.Unmarshal(row.Value, &village); err != nil {
+	villages := make([]listedVillage, len(rows))
+	for i, row := range rows {
+		if err := json.Unmarshal(row.Value, &villages[i]); err != nil {
 			return fmt.Errorf("lists: the county's row %s: %w", row.Key, err)
 		}
+	}
+	slices.SortStableFunc(villages, func(x, y listedVillage) int { return cmp.Compare(x.Position, y.Position) })
+	var due []Division
+	var taken []facts.Entry
+	for _, village := range villages {
 		var last int64
 		if _, err := b.countyList.Get(township, takenPrefix+village.Code, &last); err != nil {
 			return err

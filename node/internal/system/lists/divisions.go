@@ -47,7 +47,7 @@ func (b *Lists) importDivisions(ctx context.Context, rows []Division, lang strin
 		}
 	}
 	if len(plan.sent) > 0 {
-		err = b.countyList.PutAll(ctx, b.countyCode(b.Ledger.Policy.Load()), plan.sent)
+		err = b.listVillages(ctx, b.countyCode(b.Ledger.Policy.Load()), plan.sent)
 	}
 	return b.explainPlan(plan, lang), err
 }

@@ -88,8 +88,8 @@ func (b *Lists) Export(ctx context.Context, id string) (Table, error) {
 // ExportFor writes a list as a table that an import reads again, and keeps the
 // reason in the audit. Values of persons are in full: only root at the
 // terminal, who holds the keys anyway, may. The rows are in the order of their
-// content, so that the same records give the same bytes whatever box holds
-// them. Accusations are left out.
+// content, and organisations in their own, so that the same records give the
+// same bytes whatever box holds them. Accusations are left out.
 func (b *Lists) ExportFor(ctx context.Context, id, reason string) (Table, error) {
 	return b.export(ctx, id, reason, false)
 }
@@ -156,7 +156,6 @@ func (b *Lists) export(ctx context.Context, id, reason string, withAccusations b
 	if err != nil {
 		return out, err
 	}
-	slices.SortFunc(out.Rows, compareRows)
 	details := map[string]string{"rows": strconv.Itoa(len(out.Rows))}
 	if reason != "" {
 		details["reason"] = reason
@@ -211,6 +210,10 @@ func (b *Lists) exportList(ctx context.Context, out *Table, withAccusations bool
 	for i := range l.Fields {
 		writers[i] = l.Fields[i].Writer()
 	}
+	units := out.List == ListStations || out.List == ListCommittees
+	if units {
+		slices.SortFunc(records, func(x, y *domain.Record) int { return p.Compare(x.Text("code"), y.Text("code")) })
+	}
 	for _, r := range records {
 		v, err := l.values(r)
 		if err != nil {
@@ -224,6 +227,9 @@ func (b *Lists) exportList(ctx context.Context, out *Table, withAccusations bool
 			row[i] = writers[i](v[l.Fields[i].Key])
 		}
 		out.Rows = append(out.Rows, row)
+	}
+	if !units {
+		slices.SortFunc(out.Rows, compareRows)
 	}
 	return accusations, nil
 }
@@ -272,7 +278,9 @@ func (b *Lists) eachOf(ctx context.Context, kind string, visit func(*domain.Reco
 // ImportDivisionList reads them.
 func (b *Lists) exportDivisions(out *Table) {
 	out.Header = sheet.DivisionHeader()
-	for _, o := range b.Ledger.Policy.Load().ByCode {
+	p := b.Ledger.Policy.Load()
+	for _, code := range p.Ordered() {
+		o := p.ByCode[code]
 		if !slices.Contains([]string{domain.LevelCounty, domain.LevelTownship, domain.LevelVillage}, o.Level) {
 			continue
 		}
@@ -288,7 +296,7 @@ func (b *Lists) exportDivisions(out *Table) {
 			Aliases:  o.Aliases,
 		}
 		if o.Level == domain.LevelVillage && o.Closed { // A merged one hangs below its successor, which a list cannot say.
-			d.Parent = b.Ledger.Policy.Load().TenantOf(o.Code)
+			d.Parent = p.TenantOf(code)
 		}
 		if o.Level == domain.LevelCounty {
 			d.Parent = o.Code[:4] + "00" // GB/T 2260: the box keeps nothing above its county

@@ -10,6 +10,7 @@ import SpanChoice from '../../shared/period/SpanChoice.vue'
 import { chosen, href, onPhone } from '../../shared/place'
 import LoadState from '../../kit/LoadState.vue'
 import { useResource, useTask } from '../../shared/resource'
+import { useReference } from '../../shared/stores/reference'
 import AsOf from '../../shared/AsOf.vue'
 import BarList from '../../shared/BarList.vue'
 import { useBehind } from '../../shared/behind'
@@ -28,7 +29,9 @@ const month = computed(() => periodBefore(date(now()), span.value, back.value))
 const query = computed((): Record<string, string> =>
   props.kind ? { kind: props.kind, month: month.value } : { place: place.value, day: date(now() - back.value * 7 * 86_400_000) })
 const { data, problem, load } = useResource(() => api.get(path, { query: query.value }), [query])
-const places = computed(() => [...(data.value?.places ?? [])].sort((a, b) => a.code.localeCompare(b.code)))
+const reference = useReference()
+const position = (code: string) => reference.organisations.findIndex((o) => o.code === code)
+const places = computed(() => [...(data.value?.places ?? [])].sort((a, b) => position(a.code) - position(b.code)))
 const file = (as: string) => `/api/v1${path}/${as}?${new URLSearchParams(query.value)}`
 
 const { busy, problem: refused, run } = useTask()

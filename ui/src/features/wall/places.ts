@@ -33,7 +33,5 @@ export const conditions: Record<Column['id'], (day: number) => Record<string, st
  *  of whom nobody knows anything stand last. */
 export function worstPlaces(places: Place[]): Place[] {
   const weight = (p: Place) => (p.open == null ? 2 : p.reach === 'silent' ? 0 : 1)
-  return [...places].sort(
-    (a, b) => weight(a) - weight(b) || (b.overdue ?? 0) - (a.overdue ?? 0) || (b.open ?? 0) - (a.open ?? 0) || a.code.localeCompare(b.code),
-  )
+  return [...places].sort((a, b) => weight(a) - weight(b) || (b.overdue ?? 0) - (a.overdue ?? 0) || (b.open ?? 0) - (a.open ?? 0))
 }
