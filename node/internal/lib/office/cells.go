@@ -1,19 +1,18 @@
 package office
 
 import (
-	"math"
 	"regexp"
-	"strconv"
 	"strings"
-	"time"
+	"unicode"
+
+	"github.com/fengqiao/fengqiao/node/internal/lib/cellformat"
 )
 
 // workbook holds what the cells of XLS and XLSX files refer to.
 type workbook struct {
-	shared   []string
-	styles   []int // The number format of each style.
-	formats  map[int]string
-	from1904 bool
+	shared  []string
+	styles  []int // The number format of each style.
+	formats cellformat.Formats
 }
 
 // headerCodes are the fonts, colours and placeholders of a printed header or footer.
@@ -25,13 +24,6 @@ func (r *reader) header(text string) {
 	}
 }
 
-var literals = regexp.MustCompile(`"[^"]*"|\[[^\]]*\]|[\\_*].|general`)
-
-func (w *workbook) setFormat(id int, code string) {
-	code = strings.NewReplacer(`"年"`, "年", `\年`, "年").Replace(code)
-	w.formats[id] = literals.ReplaceAllString(strings.ToLower(code[:min(len(code), 1024)]), "")
-}
-
 func (w *workbook) sharedText(i int) string {
 	if i < 0 || i >= len(w.shared) {
 		return unknown
@@ -39,35 +31,28 @@ func (w *workbook) sharedText(i int) string {
 	return w.shared[i]
 }
 
-// number writes a date as a date, and any other number in full with Excel's 15 digits.
-func (w *workbook) number(v float64, style int) string {
+// number writes a number as its cell displays it, but without rounding or separators. A date that lacks a part is written in full.
+func (w *workbook) number(x float64, style int) string {
 	id := 0
 	if style >= 0 && style < len(w.styles) {
 		id = w.styles[style]
 	}
-	code, custom := w.formats[id]
-	builtInDate := !custom && (id >= 14 && id <= 22 || id >= 27 && id <= 36 || id >= 45 && id <= 47 || id >= 50 && id <= 58)
-	if (builtInDate || strings.ContainsAny(code, "ymdhs")) && v >= 0 && v < 2958466 {
-		epoch := time.Date(1899, 12, 30, 0, 0, 0, 0, time.UTC)
-		if w.from1904 {
-			epoch = epoch.AddDate(0, 0, 1462)
-		}
-		at := time.Unix(epoch.Unix()+int64(math.Round(v*86400)), 0).UTC()
-		if v < 1 {
-			return at.Format("15:04")
-		}
-		layout := "2006-01-02 15:04"
-		if id == 31 || id == 57 || id == 58 || strings.Contains(code, "年") {
-			layout = "2006年1月2日 15:04"
-		}
-		return strings.TrimSuffix(at.Format(layout), " 00:00")
+	switch v := w.formats.Read(x, id); {
+	case v.IsTime && v.At.IsZero():
+		return v.Exact
+	case v.IsTime && x < 1:
+		return v.At.Format("15:04")
+	case v.IsTime && strings.ContainsAny(v.Shown, "年月"):
+		return strings.TrimSuffix(v.At.Format("2006年1月2日 15:04"), " 00:00")
+	case v.IsTime:
+		return strings.TrimSuffix(v.At.Format("2006-01-02 15:04"), " 00:00")
+	case v.Behind == "%":
+		return v.Figure + "%"
+	case v.Figure != v.Exact:
+		return v.Shown + " " + v.Exact
+	case strings.ContainsFunc(v.Before+v.Behind, unicode.IsLetter) || strings.HasPrefix(v.Shown, "0") && x >= 1:
+		return v.Shown
+	default:
+		return v.Exact
 	}
-	unit := ""
-	if id == 9 || id == 10 || strings.Contains(code, "%") {
-		v, unit = v*100, "%"
-	}
-	if rounded, err := strconv.ParseFloat(strconv.FormatFloat(v, 'g', 15, 64), 64); err == nil {
-		v = rounded
-	}
-	return strconv.FormatFloat(v, 'f', -1, 64) + unit
 }

@@ -81,7 +81,7 @@ func (r *reader) xls(stream []byte) error {
 	if u16(stream, 0) != recBOF || u16(stream, 4) != 0x600 {
 		return fmt.Errorf("%w: Excel 95 or older", ErrUnsupported)
 	}
-	w := &workbook{formats: map[int]string{}}
+	w := &workbook{}
 	sheets := map[int]string{} // The names of the sheets still to come, by offset.
 	var drawings []byte
 	open, row := 0, -1
@@ -134,9 +134,9 @@ func (r *reader) xls(stream []byte) error {
 func (w *workbook) define(rec record) {
 	switch rec.kind {
 	case recDate1904:
-		w.from1904 = u16(rec.data, 0) == 1
+		w.formats.From1904 = u16(rec.data, 0) == 1
 	case recFormat:
-		w.setFormat(u16(rec.data, 0), rec.text(2))
+		w.formats.Define(u16(rec.data, 0), rec.text(2))
 	case recXF:
 		w.styles = append(w.styles, u16(rec.data, 2))
 	case recSST:

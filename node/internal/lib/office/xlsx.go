@@ -9,22 +9,27 @@ import (
 var cellEscapes = strings.NewReplacer("_x000D_", "", "_x000d_", "", "_x000A_", "\n", "_x000a_", "\n")
 
 func (a *archive) xlsx() error {
-	w := &workbook{formats: map[int]string{}}
+	w := &workbook{}
 	var item strings.Builder
-	inStyles := false
+	inStyles, struck := false, false
 	for _, name := range []string{"xl/sharedstrings.xml", "xl/styles.xml"} {
 		if a.members[name] == nil {
 			continue
 		}
 		err := a.walk(name, func(t tag) {
 			switch t.name {
+			case "strike": // The 3000 that was struck out beside 5000 is a word of its own.
+				struck = name == "xl/sharedstrings.xml"
 			case "/t":
+				if struck {
+					t.text, struck = " "+t.text+" ", false
+				}
 				item.WriteString(cellEscapes.Replace(t.text))
 			case "/si":
 				w.shared = append(w.shared, item.String())
 				item.Reset()
 			case "numFmt":
-				w.setFormat(t.number("numFmtId"), t.attr("formatCode"))
+				w.formats.Define(t.number("numFmtId"), t.attr("formatCode"))
 			case "cellXfs", "/cellXfs":
 				inStyles = t.name == "cellXfs"
 			case "xf":
@@ -32,7 +37,7 @@ func (a *archive) xlsx() error {
 					w.styles = append(w.styles, t.number("numFmtId"))
 				}
 			}
-			if len(w.shared)+len(w.styles)+len(w.formats) > maxItems {
+			if len(w.shared)+len(w.styles)+w.formats.Len() > maxItems {
 				a.halt = cmp.Or(a.halt, ErrTooLarge)
 			}
 		})
@@ -44,7 +49,7 @@ func (a *archive) xlsx() error {
 	return a.story("xl/workbook.xml", func(t tag) {
 		switch t.name {
 		case "workbookPr":
-			w.from1904 = w.from1904 || t.attr("date1904") == "1" || t.attr("date1904") == "true"
+			w.formats.From1904 = w.formats.From1904 || t.attr("date1904") == "1" || t.attr("date1904") == "true"
 		case "sheet":
 			a.write(t.attr("name") + "\n")
 			a.skip(a.worksheet(w, sheets[t.attr("id")].target))
