@@ -23,6 +23,7 @@ import (
 
 // importLists are the commands below import and the lists that they bring.
 var importLists = []struct{ use, list, short string }{
+	{"villages", "villages", "村（社区），不需要区划代码 / villages, with or without official codes"},
 	{"stations", "stations", "站所和网格 / stations and grids"},
 	{"committees", "committees", "调解委员会 / mediation committees"},
 	{"people", "people", "人员账号 / people who may sign in"},
@@ -111,14 +112,15 @@ func readingFlags(c *cobra.Command, dry *bool, columns, words *map[string]string
 
 func importList(use, list, short string) *cobra.Command {
 	var dir, user, files string
-	var dry bool
+	var dry, skipWrong bool
 	columns, words := map[string]string{}, map[string]string{}
 	c := &cobra.Command{Use: use + " FILE", Short: short, Args: cobra.ExactArgs(1), RunE: func(c *cobra.Command, args []string) error {
 		data, err := os.ReadFile(args[0])
 		if err != nil {
 			return err
 		}
-		in := control.Import{List: list, Name: filepath.Base(args[0]), User: user, Dry: dry, Columns: columns, Words: words}
+		in := control.Import{List: list, Name: filepath.Base(args[0]), User: user, Dry: dry, SkipWrong: skipWrong,
+			Columns: columns, Words: words}
 		return throughDoor(c, dir, func(door *control.Client) error {
 			var body io.Reader = bytes.NewReader(data)
 			if files != "" {
@@ -139,6 +141,7 @@ func importList(use, list, short string) *cobra.Command {
 	dataFlag(c, &dir)
 	c.Flags().StringVar(&user, "user", "", "以谁的权限办理（用户名） / user under whose rights it is done")
 	readingFlags(c, &dry, &columns, &words)
+	c.Flags().BoolVar(&skipWrong, "skip-wrong", false, "有错误的行不导入，其余照常导入 / import the right rows without the wrong ones")
 	if use == "cases" {
 		c.Flags().StringVar(&list, "kind", list, "事项种类：mediation、event、petition 等 / kind of matter: mediation, event, petition, …")
 		c.Flags().StringVar(&files, "files", "", "“附件”列所写扫描件的 ZIP 或文件夹 / ZIP or folder of the scans that the column 附件 names")
@@ -174,7 +177,7 @@ func report(out io.Writer, dir string, job api.Import, dry bool) error {
 		fmt.Fprintf(out, "  %-24s → %-20s %s\n", col.Header, col.Field, samples)
 	}
 	for _, a := range job.Asides {
-		fmt.Fprintf(out, "  第 %d 行不是记录 / row %d is no record（%s）：%s\n", a.Row, a.Row, a.Why, a.Text)
+		fmt.Fprintf(out, "  第 %d 行不导入 / row %d is left out（%s）：%s\n", a.Row, a.Row, a.Why, a.Text)
 	}
 	for _, e := range job.Errors {
 		place := fmt.Sprintf("第 %d 行", e.Row)
@@ -194,10 +197,13 @@ func report(out io.Writer, dir string, job api.Import, dry bool) error {
 		}
 	}
 	switch {
-	case job.ErrorCount > 0:
+	case job.ErrorCount > 0 && job.State != "checked" && job.State != "done":
 		return fmt.Errorf("%d 处错误，没有导入任何一行 / %d errors, nothing was imported", job.ErrorCount, job.ErrorCount)
 	case dry:
 		fmt.Fprintf(out, "试导通过：%d 行 / dry run: %d rows are right\n", job.Rows, job.Rows)
+		return nil
+	}
+	if job.Live { // Its notes say what came of the rows, and it has no undo.
 		return nil
 	}
 	for _, p := range job.FirstPasswords {

@@ -253,6 +253,11 @@ type ImportColumn struct {
 	Field  string `json:"field"` // "" leaves it out
 	// A field whose name is like the heading; a person should confirm it.
 	Proposed string `json:"proposed,omitempty"`
+	// The smallest and the largest value of a column of numbers or dates.
+	Least string `json:"least,omitempty"`
+	Most  string `json:"most,omitempty"`
+	// What a correction may be, where the field takes only some values.
+	Offers []string `json:"offers,omitempty"`
 }
 
 // ImportQuestion is a word that no field knows. One answer serves all cells
@@ -263,6 +268,8 @@ type ImportQuestion struct {
 	Value   string         `json:"value"`
 	Rows    int            `json:"rows"`
 	Choices []ImportChoice `json:"choices"`
+	Example string         `json:"example,omitempty"` // where the value is a pattern, such as #/#/#
+	Answer  string         `json:"answer,omitempty"`
 }
 
 // ImportChoice is what such a word may mean.
@@ -324,6 +331,15 @@ type Import struct {
 	FirstPasswords []FirstPassword `json:"first_passwords,omitempty"`
 	// Of the rows that are right, to be held against the system that the table comes from.
 	Totals *ImportTotals `json:"totals,omitempty"`
+
+	Trial     int              `json:"trial,omitempty"` // counts the trials; a commit may name the one that was shown
+	Counts    *ImportCounts    `json:"counts,omitempty"`
+	Doubts    []string         `json:"doubts,omitempty"`   // those of the notes that the grid shows at their cells
+	Answered  []ImportQuestion `json:"answered,omitempty"` // earlier answers that this table uses
+	SkipWrong bool             `json:"skip_wrong,omitempty"`
+	Sheets    []string         `json:"sheets,omitempty"` // other sheets of the workbook, also hidden ones
+	// Live rows become matters one by one and cannot be undone. A column without a field goes into their notes.
+	Live bool `json:"live,omitempty"`
 }
 
 // MoveIn is what a township brings from the system before: all its lists, tried
@@ -429,6 +445,9 @@ type MappingInput struct {
 	// What words mean, by field and word; what was answered before stays.
 	Answers    map[string]map[string]string `json:"answers,omitempty"`
 	SkipHidden *bool                        `json:"skip_hidden,omitempty"`
+	SkipWrong  *bool                        `json:"skip_wrong,omitempty"`            // lets the right rows be imported without the wrong ones
+	Sheet      string                       `json:"sheet,omitempty" maxLength:"100"` // reads this sheet instead, and drops the edits
+	Edits      []ImportEdit                 `json:"edits,omitempty" maxItems:"1000"`
 }
 
 // AuditEntry is one line of the audit.

@@ -90,6 +90,7 @@ export default async function ({ url, window, context, signIn, test }) {
     await desk.getByRole('navigation').getByRole('link', { name: '12345 工单' }).click()
     const [chooser] = await Promise.all([desk.waitForEvent('filechooser'), desk.getByLabel('导入工单').click()])
     await chooser.setFiles({ name: '工单.csv', mimeType: 'text/csv', buffer: Buffer.from(`工单编号,诉求内容,联系电话\nSX-9,${words},13905850662`) })
+    await desk.getByRole('button', { name: '导入 1 行' }).click()
     // The bar of new arrivals links to the petition under the same words.
     await desk.locator('tbody').getByRole('link', { name: '征地补偿款少发' }).click()
     await desk.getByText('信访事项 · 内容相近').waitFor()

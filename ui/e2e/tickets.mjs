@@ -13,9 +13,10 @@ export default async function ({ url, context, signIn, test }) {
   const button = (name, within = desk) => within.getByRole('button', { name })
   const row = (text, page = desk) => page.locator('tbody tr', { hasText: text })
   const view = desk.getByRole('navigation').getByRole('link', { name: '12345 工单' })
-  async function importFile(hands, file) {
+  async function importFile(hands, file, label = /^导入 \d 行$/) {
     const [chooser] = await Promise.all([desk.waitForEvent('filechooser'), hands.click(desk.getByLabel('导入工单'))])
     await chooser.setFiles(file)
+    await hands.click(button(label))
   }
   async function sendBack(hands) {
     const [file] = await Promise.all([desk.waitForEvent('download'), hands.click(button('回传答复（1）'))])
@@ -31,9 +32,10 @@ export default async function ({ url, context, signIn, test }) {
     await row(text).waitFor({ state: 'detached' })
   }
 
-  await test('the view says what is missing until the hotline is connected and a leader agrees', async () => {
+  await test('tickets come in without a connected hotline, and answers go back once a leader agrees', async () => {
     await view.click()
-    await desk.getByText('请系统管理员先接入 12345 热线').waitFor()
+    await importFile(await effort(desk), table('SX-0,问社保卡怎么补办（虚构）,,'))
+    await row('问社保卡').waitFor()
     const [admin, leader] = [await person(url, 'sysadmin'), await person(url, 'leader')]
     const until = today(30)
     await admin('POST', '/systems', { name: '12345 热线', may: ['tickets'], source: 'hotline', sends: 'answers', pace: 600, until })
@@ -44,7 +46,7 @@ export default async function ({ url, context, signIn, test }) {
     await desk.goto(`${url}/app`)
   })
 
-  await test('the desk answers a ticket itself in 2 forms and 7 clicks', async () => {
+  await test('the desk answers a ticket itself in 3 forms and 8 clicks', async () => {
     await view.waitFor()
     const hands = await effort(desk)
     await hands.click(view)
@@ -55,10 +57,10 @@ export default async function ({ url, context, signIn, test }) {
     await hands.press('Control+Enter')
     await check(hands, '问医保缴费时间', '已电话告知')
     await sendBack(hands)
-    await hands.atMost('12345 ticket, answered by the desk', { forms: 2, clicks: 7 })
+    await hands.atMost('12345 ticket, answered by the desk', { forms: 3, clicks: 8 })
   })
 
-  await test('a ticket goes to a unit and back in 3 forms and 7 clicks, and its answer waits on the workbench', async () => {
+  await test('a ticket goes to a unit and back in 4 forms and 8 clicks, and its answer waits on the workbench', async () => {
     const station = await signIn(await context(), 'station', '/app')
     await station.locator('.queue').waitFor()
     const [hands, stationHands] = [await effort(desk), await effort(station)]
@@ -84,13 +86,13 @@ export default async function ({ url, context, signIn, test }) {
     await colleague.reload()
     await row('邻居深夜吵架', colleague).waitFor()
     assert(!(await row('答复待回传', colleague).count()), 'an answer that was handed in still waits')
-    await hands.atMost('12345 ticket through a unit, at the desk', { forms: 2, clicks: 5 })
+    await hands.atMost('12345 ticket through a unit, at the desk', { forms: 3, clicks: 6 })
     await stationHands.atMost('12345 ticket through a unit, at the unit', { forms: 1, clicks: 2 })
     await Promise.all([station, colleague].map((page) => page.context().close()))
   })
 
   await test('a row that cannot be imported is named, and the same ticket is not doubled', async () => {
-    await importFile(await effort(desk), table('SX-1,问医保缴费时间（虚构）,枫源村,13905850777', ',没有编号,,'))
+    await importFile(await effort(desk), table('SX-1,问医保缴费时间（虚构）,枫源村,13905850777', ',没有编号,,'), /^跳过有错误的 1 行/)
     await desk.getByRole('dialog').getByText('新工单 0，补充 0，已有 1，失败 1').waitFor()
     await desk.getByRole('dialog').getByText('第 3 行').waitFor()
     await desk.keyboard.press('Escape')

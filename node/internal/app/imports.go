@@ -5,6 +5,7 @@ import (
 	"io"
 
 	"github.com/fengqiao/fengqiao/cluster/envelope"
+	"github.com/fengqiao/fengqiao/node/api"
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/core/policy"
 )
@@ -15,6 +16,10 @@ type Imports interface {
 	Tenant(c policy.Caller, kind string) (string, error)
 	// Begin returns an import without rows. Nothing is written before its Start.
 	Begin(c policy.Caller, kind string) (Import, error)
+	// Offer adds a list that a feature enters itself. It is called before the box opens.
+	Offer(FeedKind)
+	// Try begins the import of a file from one source of such a list, and runs its trial.
+	Try(c policy.Caller, kind string, feed Feed, file FeedFile) (api.Import, error)
 	// NumberTaken reports whether a record has a number.
 	NumberTaken(number string) bool
 	// OpenArchive keeps an uploaded ZIP sealed on the disk until it is closed.

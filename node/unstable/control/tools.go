@@ -30,6 +30,7 @@ type tools struct{ o Options }
 type Import struct {
 	List, Name, User string
 	Dry              bool
+	SkipWrong        bool              `json:",omitempty"`
 	Table            int64             // bytes of the table, where an archive of attachments follows it; 0: the table alone
 	Columns          map[string]string // header → field, where the guess is wrong
 	Words            map[string]string // word → meaning, where a field does not know it
@@ -157,7 +158,10 @@ func (t tools) importList(c *call) (any, error) {
 	if err == nil {
 		job, err = t.mapColumns(caller, job, in.Columns, in.Words)
 	}
-	if err != nil || job.ErrorCount > 0 || in.Dry {
+	if err == nil && in.SkipWrong {
+		job, err = t.o.Box.System.Lists.CheckImport(caller, job.ID, api.MappingInput{SkipWrong: &in.SkipWrong})
+	}
+	if err != nil || job.State != "checked" || in.Dry {
 		return job, err
 	}
 	return t.commit(c, caller, job.ID)
@@ -174,7 +178,7 @@ func (t tools) mapColumns(caller policy.Caller, job api.Import, columns, words m
 	checked, err := t.o.Box.System.Lists.MapImport(caller, job.ID, columns)
 	if err == nil && len(words) > 0 {
 		checked, err = t.o.Box.System.Lists.CheckImport(caller, job.ID,
-			api.MappingInput{Columns: columns, Answers: answers(checked.Questions, words)})
+			api.MappingInput{Columns: columns, Answers: answers(slices.Concat(checked.Questions, checked.Answered), words)})
 	}
 	var wrong *errs.InputError
 	if !errors.As(err, &wrong) || wrong.Fields[0].Code != "bad_mapping" {
@@ -220,7 +224,7 @@ func answers(questions []api.ImportQuestion, words map[string]string) map[string
 }
 
 // ownLists are what a technician brings by their own right.
-var ownLists = []string{"stations", "committees", "people"}
+var ownLists = []string{"villages", "stations", "committees", "people"}
 
 // commit follows the job to its end; a client that goes away leaves it
 // running.

@@ -6,7 +6,7 @@ import { onBeforeUnmount, ref, watchPostEffect } from 'vue'
 import { t } from '../shared/i18n'
 import { useSession } from '../shared/stores/session'
 
-defineProps<{ title: string; wide?: boolean }>()
+defineProps<{ title: string; wide?: boolean; widest?: boolean }>()
 const emit = defineEmits<{ close: [] }>()
 const session = useSession()
 const dialog = ref<HTMLDialogElement>()
@@ -34,7 +34,7 @@ onBeforeUnmount(() => {
     @cancel.self.prevent="emit('close')" @close="session.signInNeeded || dialog?.open || !dialog || emit('close')"
     @focusin.stop="borrowMenus" @pointerdown.stop="borrowMenus"
   >
-    <div class="panel card" :class="{ wide, noted: $slots.notes }">
+    <div class="panel card" :class="{ wide, widest, noted: $slots.notes }">
       <h2 class="wrap">{{ title }}</h2>
       <div class="body"><slot /></div>
       <footer v-if="$slots.footer" class="row"><slot name="footer" /></footer>
@@ -61,6 +61,7 @@ dialog::backdrop { background: none; }
   .notes { flex: 0 1 auto; max-height: none; }
 }
 .wide { width: 880px; }
+.widest { width: 1500px; }
 h2 { margin-bottom: 8px; padding-right: 72px; font-size: 18px; }
 .body { margin: 0 -16px; padding: 4px 16px; overflow: auto; }
 footer { justify-content: flex-end; padding-top: 12px; }

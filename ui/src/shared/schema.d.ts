@@ -2918,8 +2918,8 @@ export interface paths {
         get?: never;
         put?: never;
         /**
-         * Bring all rows, or none; a long job answers while it runs
-         * @description Bring all rows, or none; a long job answers while it runs. For duty_officer, leader, justice_officer, petition_officer, county_officer, system_admin, security_admin.
+         * Bring the rows of the last trial, or none; a long job answers while it runs
+         * @description Bring the rows of the last trial, or none; a long job answers while it runs. For duty_officer, leader, justice_officer, petition_officer, county_officer, system_admin, security_admin.
          */
         post: operations["commitImport"];
         delete?: never;
@@ -2957,8 +2957,8 @@ export interface paths {
         };
         get?: never;
         /**
-         * Set the columns and try every row
-         * @description Set the columns and try every row. For duty_officer, leader, justice_officer, petition_officer, county_officer, system_admin, security_admin.
+         * Set the columns, answer, correct or skip, and try every row
+         * @description Set the columns, answer, correct or skip, and try every row. For duty_officer, leader, justice_officer, petition_officer, county_officer, system_admin, security_admin.
          */
         put: operations["mapImport"];
         post?: never;
@@ -2980,6 +2980,26 @@ export interface paths {
          * @description The table with its wrong cells marked, to be mended and brought again. For duty_officer, leader, justice_officer, petition_officer, county_officer, system_admin, security_admin.
          */
         get: operations["getImportMistakes"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/imports/{id}/rows": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * A page of the trial: the values that will be stored, the rows that need a look first
+         * @description A page of the trial: the values that will be stored, the rows that need a look first. For duty_officer, leader, justice_officer, petition_officer, county_officer, system_admin, security_admin.
+         */
+        get: operations["listImportRows"];
         put?: never;
         post?: never;
         delete?: never;
@@ -5780,7 +5800,7 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
-    "/systems/{id}/tickets/preview": {
+    "/systems/{id}/tickets/mapping": {
         parameters: {
             query?: never;
             header?: never;
@@ -5790,17 +5810,17 @@ export interface paths {
         get?: never;
         put?: never;
         /**
-         * Try a mapping on the uploaded sample, or on what the system sent last
-         * @description Try a mapping on the uploaded sample, or on what the system sent last. For system_admin.
+         * Begin an import that only saves the mapping: of a table or JSON text, or without one of what the system sent last
+         * @description Begin an import that only saves the mapping: of a table or JSON text, or without one of what the system sent last. For system_admin.
          */
-        post: operations["previewTickets"];
+        post: operations["mapTickets"];
         delete?: never;
         options?: never;
         head?: never;
         patch?: never;
         trace?: never;
     };
-    "/systems/{id}/tickets/sample": {
+    "/systems/{id}/tickets/trial": {
         parameters: {
             query?: never;
             header?: never;
@@ -5810,11 +5830,35 @@ export interface paths {
         get?: never;
         put?: never;
         /**
-         * Show how a sample would be read
-         * @description Show how a sample would be read. For system_admin.
+         * Begin the import of a system's file, with a trial
+         * @description Begin the import of a system's file, with a trial. For duty_officer, leader.
          */
-        post: operations["uploadTicketSample"];
+        post: operations["tryTickets"];
         delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/systems/{id}/tickets/waiting/{table}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Begin the import of the rows of a folder's file that wait for the desk
+         * @description Begin the import of the rows of a folder's file that wait for the desk. For duty_officer, leader.
+         */
+        post: operations["tryWaitingTickets"];
+        /**
+         * Import none of them; their file stays in the folder refused
+         * @description Import none of them; their file stays in the folder refused. For duty_officer, leader.
+         */
+        delete: operations["dropWaitingTickets"];
         options?: never;
         head?: never;
         patch?: never;
@@ -8193,11 +8237,14 @@ export interface components {
             state: "open" | "moved" | "away" | "refused" | "returned";
         };
         Import: {
+            answered?: components["schemas"]["ImportQuestion"][];
             asides?: components["schemas"]["ImportAside"][];
             by: string;
             columns: components["schemas"]["ImportColumn"][];
+            counts?: components["schemas"]["ImportCounts"];
             created_at: number;
             done: number;
+            doubts?: string[];
             error_count: number;
             errors: components["schemas"]["ImportError"][];
             fields: components["schemas"]["ImportField"][];
@@ -8207,22 +8254,34 @@ export interface components {
             hidden?: number;
             id: string;
             kind: string;
+            live?: boolean;
             notes?: string[];
             questions?: components["schemas"]["ImportQuestion"][];
             rows: number;
             samples?: string[][];
+            sheets?: string[];
             skip_hidden?: boolean;
+            skip_wrong?: boolean;
             /** @enum {string} */
             state: "mapping" | "checked" | "running" | "done" | "undone" | "failed";
             title: string;
             totals?: components["schemas"]["ImportTotals"];
             touched?: components["schemas"]["RecordRow"][];
+            trial?: number;
         };
         ImportAside: {
             row: number;
             sheet?: string;
             text: string;
             why: string;
+        };
+        ImportCell: {
+            shown?: string;
+            /** @enum {string} */
+            state?: "" | "doubtful" | "wrong" | "corrected";
+            struck?: string;
+            value: string;
+            why?: string;
         };
         ImportChoice: {
             title: string;
@@ -8231,12 +8290,28 @@ export interface components {
         ImportColumn: {
             field: string;
             header: string;
+            least?: string;
+            most?: string;
+            offers?: string[];
             proposed?: string;
             sample: string;
         };
         ImportCount: {
             count: number;
             title: string;
+        };
+        ImportCounts: {
+            doubtful: number;
+            left_out: number;
+            right: number;
+            wrong: number;
+        };
+        ImportEdit: {
+            column?: number;
+            /** @enum {string} */
+            do: "correct" | "correct_equal" | "restore" | "skip" | "take";
+            index: number;
+            value?: string;
         };
         ImportError: {
             asked?: boolean;
@@ -8266,11 +8341,28 @@ export interface components {
             kinds: components["schemas"]["ImportKind"][];
         };
         ImportQuestion: {
+            answer?: string;
             choices: components["schemas"]["ImportChoice"][];
+            example?: string;
             field: string;
             header: string;
             rows: number;
             value: string;
+        };
+        ImportRow: {
+            added?: string[];
+            cells: components["schemas"]["ImportCell"][];
+            index: number;
+            row: number;
+            sheet?: string;
+            /** @enum {string} */
+            state: "right" | "doubtful" | "wrong" | "left_out";
+            why?: string[];
+        };
+        ImportRows: {
+            items: components["schemas"]["ImportRow"][];
+            total: number;
+            trial: number;
         };
         ImportSum: {
             sum: number;
@@ -8595,7 +8687,10 @@ export interface components {
             columns: {
                 [key: string]: string;
             };
+            edits?: components["schemas"]["ImportEdit"][];
+            sheet?: string;
             skip_hidden?: null | boolean;
+            skip_wrong?: null | boolean;
         };
         MarkedPage: {
             found: number[];
@@ -10371,10 +10466,12 @@ export interface components {
             same: number;
             skipped?: number[];
             unclear?: components["schemas"]["TicketDoubt"][];
+            waiting?: number;
         };
         TicketBatches: {
             items: components["schemas"]["TicketBatch"][];
             unclear: components["schemas"]["TicketDoubt"][];
+            waiting?: components["schemas"]["WaitingTickets"][];
         };
         TicketDoubt: {
             example?: string;
@@ -10386,15 +10483,6 @@ export interface components {
             says: components["schemas"]["Text"];
             word?: string;
         };
-        TicketMapping: {
-            at: number;
-            columns: components["schemas"]["MappingColumn"][];
-            fields: components["schemas"]["MappingField"][];
-            missing: string[];
-            refused: string[];
-            taken: number;
-            words: components["schemas"]["TicketWord"][];
-        };
         TicketOutcome: {
             id?: string;
             number?: string;
@@ -10404,19 +10492,6 @@ export interface components {
             row: number;
             sheet?: string;
             why?: components["schemas"]["Text"];
-        };
-        TicketTrial: {
-            columns_in?: string[];
-            /** @enum {string} */
-            from: "upload" | "latest";
-            noted_in?: string[];
-            words_in?: string[];
-        };
-        TicketWord: {
-            choices: components["schemas"]["MappingField"][];
-            key: string;
-            meaning: string;
-            title: string;
         };
         Timeline: {
             from: number;
@@ -10606,6 +10681,12 @@ export interface components {
             heading: string;
             id: string;
             number: string;
+        };
+        WaitingTickets: {
+            at: number;
+            file: string;
+            id: string;
+            rows: number;
         };
         Wall: {
             audio: string;
@@ -17682,7 +17763,9 @@ export interface operations {
     };
     commitImport: {
         parameters: {
-            query?: never;
+            query?: {
+                trial?: number;
+            };
             header: {
                 "Idempotency-Key": string;
                 "X-CSRF-Token": string;
@@ -17838,6 +17921,46 @@ export interface operations {
             401: components["responses"]["401"];
             403: components["responses"]["403"];
             404: components["responses"]["404"];
+            503: components["responses"]["503"];
+            /** @description Problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    listImportRows: {
+        parameters: {
+            query?: {
+                state?: "" | "right" | "doubtful" | "wrong" | "left_out";
+                offset?: number;
+                limit?: number;
+            };
+            header?: never;
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["ImportRows"];
+                };
+            };
+            401: components["responses"]["401"];
+            403: components["responses"]["403"];
+            404: components["responses"]["404"];
+            422: components["responses"]["422"];
             503: components["responses"]["503"];
             /** @description Problem */
             default: {
@@ -24281,54 +24404,7 @@ export interface operations {
             };
         };
     };
-    previewTickets: {
-        parameters: {
-            query?: never;
-            header: {
-                "Idempotency-Key": string;
-                "X-CSRF-Token": string;
-            };
-            path: {
-                id: string;
-            };
-            cookie?: never;
-        };
-        requestBody: {
-            content: {
-                "application/json": components["schemas"]["TicketTrial"];
-            };
-        };
-        responses: {
-            /** @description OK */
-            200: {
-                headers: {
-                    [name: string]: unknown;
-                };
-                content: {
-                    "application/json": components["schemas"]["TicketMapping"];
-                };
-            };
-            400: components["responses"]["400"];
-            401: components["responses"]["401"];
-            403: components["responses"]["403"];
-            404: components["responses"]["404"];
-            409: components["responses"]["409"];
-            413: components["responses"]["413"];
-            422: components["responses"]["422"];
-            429: components["responses"]["429"];
-            503: components["responses"]["503"];
-            /** @description Problem */
-            default: {
-                headers: {
-                    [name: string]: unknown;
-                };
-                content: {
-                    "application/problem+json": components["schemas"]["Problem"];
-                };
-            };
-        };
-    };
-    uploadTicketSample: {
+    mapTickets: {
         parameters: {
             query?: {
                 name?: string;
@@ -24354,8 +24430,143 @@ export interface operations {
                     [name: string]: unknown;
                 };
                 content: {
-                    "application/json": components["schemas"]["TicketMapping"];
+                    "application/json": components["schemas"]["Import"];
                 };
+            };
+            400: components["responses"]["400"];
+            401: components["responses"]["401"];
+            403: components["responses"]["403"];
+            404: components["responses"]["404"];
+            409: components["responses"]["409"];
+            413: components["responses"]["413"];
+            422: components["responses"]["422"];
+            429: components["responses"]["429"];
+            503: components["responses"]["503"];
+            /** @description Problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    tryTickets: {
+        parameters: {
+            query?: {
+                name?: string;
+            };
+            header: {
+                "Idempotency-Key": string;
+                "X-CSRF-Token": string;
+            };
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/octet-stream": string;
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Import"];
+                };
+            };
+            400: components["responses"]["400"];
+            401: components["responses"]["401"];
+            403: components["responses"]["403"];
+            404: components["responses"]["404"];
+            409: components["responses"]["409"];
+            413: components["responses"]["413"];
+            422: components["responses"]["422"];
+            429: components["responses"]["429"];
+            503: components["responses"]["503"];
+            /** @description Problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    tryWaitingTickets: {
+        parameters: {
+            query?: never;
+            header: {
+                "Idempotency-Key": string;
+                "X-CSRF-Token": string;
+            };
+            path: {
+                id: string;
+                table: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Import"];
+                };
+            };
+            400: components["responses"]["400"];
+            401: components["responses"]["401"];
+            403: components["responses"]["403"];
+            404: components["responses"]["404"];
+            409: components["responses"]["409"];
+            413: components["responses"]["413"];
+            422: components["responses"]["422"];
+            429: components["responses"]["429"];
+            503: components["responses"]["503"];
+            /** @description Problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    dropWaitingTickets: {
+        parameters: {
+            query?: never;
+            header: {
+                "Idempotency-Key": string;
+                "X-CSRF-Token": string;
+            };
+            path: {
+                id: string;
+                table: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description No Content */
+            204: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
             };
             400: components["responses"]["400"];
             401: components["responses"]["401"];

@@ -35,6 +35,12 @@ func (in Intake) reasonToHold(tenant, text string, confidential bool) (string, e
 	return other, err
 }
 
+// WouldHold reports whether a report from outside with this text would be restricted on arrival.
+func (in Intake) WouldHold(tenant, text string, confidential bool) (bool, error) {
+	reason, err := in.reasonToHold(tenant, text, confidential)
+	return reason != "", err
+}
+
 // holdReport restricts the creation of a report from outside if that asks for it, and names its first readers.
 func (in Intake) holdReport(create *matter.Draft, text string) error {
 	p, open, outside := in.matters.Ledger.Policy.Load(), create.Values.Open, create.Outside

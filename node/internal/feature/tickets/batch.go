@@ -28,14 +28,16 @@ func (b *Tickets) readerFor(s *integration.System) *reader {
 		locate: func(t *ticket, code string) { t.village, t.tenant = b.whereOf(s, t, code) }}
 }
 
-func (b *Tickets) bringFile(ctx context.Context, s *integration.System, name string, body io.Reader) (out TicketBatch, err error) {
+// bringFile enters a file's tickets. desk, unless nil, takes the rows that are to wait for it.
+func (b *Tickets) bringFile(ctx context.Context, s *integration.System, name string, body io.Reader, desk *sifting,
+) (out TicketBatch, err error) {
 	err = b.withSpooled(body, func(file io.ReaderAt, size int64) error {
-		src, err := fileSource(s, name, file, size)
+		src, err := fileSource(s, name, file, size, nil)
 		if err == nil {
 			err = b.keepLatest(s, src)
 		}
 		if err == nil {
-			out, err = b.bring(ctx, s, integration.Plain(name, 80), src)
+			out, err = b.bring(ctx, s, name, src, desk)
 		}
 		return err
 	})
@@ -44,16 +46,40 @@ func (b *Tickets) bringFile(ctx context.Context, s *integration.System, name str
 
 // bring enters every row by itself: one that is wrong holds up no other, and after a crash the
 // same file does the rest.
-func (b *Tickets) bring(ctx context.Context, s *integration.System, file string, src source) (TicketBatch, error) {
+func (b *Tickets) bring(ctx context.Context, s *integration.System, file string, src source, desk *sifting) (TicketBatch, error) {
 	r := b.readerFor(s)
 	layouts, problem, err := r.layouts(src)
-	out := TicketBatch{At: r.now.UnixMilli(), File: file, Problem: problem, Rows: []TicketOutcome{}, Skipped: src.skipped}
+	out := TicketBatch{At: r.now.UnixMilli(), File: integration.Plain(file, 80), Problem: problem, Rows: []TicketOutcome{}}
+	if err == nil && desk != nil && problem != nil && len(src.parts) > 0 {
+		err = desk.takeUnmapped(ctx, r, src.parts[0])
+	}
 	if err != nil {
 		return out, err
 	}
-	if err := b.enterAll(ctx, r, layouts, &out); err != nil {
+	err = b.enterAll(ctx, s, &out, func(enter func(*ticket) error) error {
+		for _, l := range layouts {
+			err := r.each(l, func(t *ticket) error {
+				r.note(t)
+				if waits, err := desk.takes(ctx, l, t); waits || err != nil {
+					return err
+				}
+				return enter(t)
+			})
+			if err != nil {
+				return err
+			}
+		}
+		return nil
+	})
+	if out.Skipped, out.Waiting = r.skipped, desk.count(); err != nil {
 		return out, err
 	}
+	return b.keepBatch(r, out, layouts)
+}
+
+// keepBatch counts the outcomes, and keeps what the system's card shows of them.
+func (b *Tickets) keepBatch(r *reader, out TicketBatch, layouts []layout) (TicketBatch, error) {
+	s := r.system
 	counts := map[string]*int{"new": &out.New, "added": &out.Added, "same": &out.Same, "refused": &out.Refused}
 	kept := []TicketOutcome{}
 	for _, one := range out.Rows {
@@ -74,7 +100,7 @@ func (b *Tickets) bring(ctx context.Context, s *integration.System, file string,
 	summary.Unclear = slices.DeleteFunc(slices.Clone(out.Unclear), func(d TicketDoubt) bool { // the system's list has the others
 		return d.Kind != doubtValue && d.Kind != doubtRules
 	})
-	if file == "" && problem == nil && out.Refused == 0 && len(summary.Unclear) == 0 {
+	if out.File == "" && out.Problem == nil && out.Refused == 0 && len(summary.Unclear) == 0 {
 		if ends, err := b.lastWasUnread(s); !ends { // otherwise the page would go on showing that as the latest
 			return out, err // the log of the key has it
 		}
@@ -94,7 +120,7 @@ func (b *Tickets) lastWasUnread(s *integration.System) (bool, error) {
 }
 
 // enterAll reads rows only as fast as they are entered. Rows of one number share a lane, which keeps their order.
-func (b *Tickets) enterAll(ctx context.Context, r *reader, layouts []layout, out *TicketBatch) error {
+func (b *Tickets) enterAll(ctx context.Context, s *integration.System, out *TicketBatch, each func(func(*ticket) error) error) error {
 	ctx, fail := context.WithCancelCause(ctx)
 	defer fail(nil)
 	var (
@@ -110,7 +136,7 @@ func (b *Tickets) enterAll(ctx context.Context, r *reader, layouts []layout, out
 		work := func() {
 			var one TicketOutcome
 			err := b.app.Node.Guard("tickets.file", func() (err error) {
-				one, err = b.enter(ctx, r.system, t)
+				one, err = b.enter(ctx, s, t)
 				return err
 			})
 			if err != nil {
@@ -124,7 +150,7 @@ func (b *Tickets) enterAll(ctx context.Context, r *reader, layouts []layout, out
 			work()
 			return context.Cause(ctx)
 		}
-		lane := laneOf(r.system, t)
+		lane := laneOf(s, t)
 		if queues[lane] == nil {
 			queue := make(chan func(), 4)
 			queues[lane] = queue
@@ -137,11 +163,8 @@ func (b *Tickets) enterAll(ctx context.Context, r *reader, layouts []layout, out
 		queues[lane] <- work
 		return context.Cause(ctx)
 	}
-	for _, l := range layouts {
-		if err := r.each(l, take); err != nil {
-			fail(err)
-			break
-		}
+	if err := each(take); err != nil {
+		fail(err)
 	}
 	for _, queue := range queues {
 		if queue != nil {

@@ -1,8 +1,6 @@
 package tickets
 
 import (
-	"cmp"
-	"fmt"
 	"slices"
 	"strings"
 
@@ -92,7 +90,7 @@ func isRequired(key string) bool { return key == keyNumber || key == keyContent 
 
 func isTime(key string) bool { return key == keyAt || key == keyDue }
 
-// sheetFields are the fields as the reader of tables knows them, also by the system's own headings.
+// sheetFields are the fields as the importer knows them, also by the system's own headings.
 func sheetFields(s *integration.System) (out []sheet.Field) {
 	for _, f := range fieldsOf(s) {
 		names := strings.Fields(f.headings)
@@ -101,75 +99,25 @@ func sheetFields(s *integration.System) (out []sheet.Field) {
 				names = append(names, own.Heading)
 			}
 		}
-		out = append(out, sheet.Field{Key: f.key, Title: f.title, Synonyms: names, Type: sheet.TypeText, Max: mostChars, Whole: true})
+		out = append(out, sheet.Field{Key: f.key, Title: f.title, Synonyms: names, Hints: strings.Fields(f.key + " " + f.hints),
+			Required: isRequired(f.key), Several: true, Type: sheet.TypeText, Max: mostChars, Whole: true})
 	}
-	return out
+	return append(out, sheet.Field{Key: keyIgnore, Title: text("不保存", "Do not store"), Several: true, Whole: true})
 }
 
-// columnNames gives every column a name of its own, also one without a heading or with a repeated one.
-func columnNames(header []string) []string {
-	names := make([]string, len(header))
-	for i, heading := range header {
-		if names[i] = strings.TrimSpace(heading); names[i] == "" || slices.Contains(names[:i], names[i]) {
-			names[i] = strings.TrimSpace(fmt.Sprintf("%s 第%d列", names[i], i+1))
-		}
-	}
-	return names
-}
-
-// lastMember is the name at the end of a JSON path. A heading stays as it is.
-func lastMember(name string) string { return cmp.Or(name[strings.LastIndexByte(name, '.')+1:], name) }
-
-// keysOf returns the key of each column, or "" where nobody has said what it holds. What the
-// administrator named comes first, then the most exact of the usual headings, then those that are alike.
-func keysOf(s *integration.System, names []string) []string {
-	keys, known := make([]string, len(names)), fieldsOf(s)
+// namedColumns returns the fields that people have given to a system's columns. One without a field goes into the note.
+func namedColumns(s *integration.System) map[string]string {
+	named := map[string]string{"序号": keyIgnore}
 	for _, own := range s.In() {
-		usable := own.Key == keyIgnore || own.Key == keyNote || slices.ContainsFunc(known, func(f field) bool { return f.key == own.Key })
-		if at := slices.Index(names, own.Heading); at >= 0 && usable {
-			keys[at] = own.Key
+		if named[own.Heading] = own.Key; own.Key == keyNote {
+			named[own.Heading] = ""
 		}
 	}
-	free := func(name string) int {
-		if at := slices.Index(names, name); at >= 0 && keys[at] == "" {
-			return at
-		}
-		return -1
-	}
-	if at := free("序号"); at >= 0 {
-		keys[at] = keyIgnore
-	}
-	for _, f := range known {
-		for _, heading := range append(strings.Fields(f.headings), f.key) {
-			if at := free(heading); at >= 0 && !slices.Contains(keys, f.key) {
-				keys[at] = f.key
-			}
-		}
-	}
-	rest, unused := unmapped(s, names, keys)
-	for i, key := range sheet.Guess(rest, unused) {
-		keys[i] = cmp.Or(keys[i], key)
-	}
-	for i, key := range slices.Clone(keys) { // 受理日期 beside 受理时间 is one moment
-		if at := free(dayOrTime.Replace(names[i])); at >= 0 && isTime(key) {
-			keys[at] = key
-		}
-	}
-	return keys
+	return named
 }
 
-var dayOrTime = strings.NewReplacer("日期", "时间", "时间", "日期")
-
-// unmapped returns the names of the columns without a key, and the fields without a column. A nested member
-// of JSON is only ever proposed, since unit.name is not the caller's name.
-func unmapped(s *integration.System, names, keys []string) (rest []string, unused []sheet.Field) {
-	rest = make([]string, len(names))
-	for i, name := range names {
-		if keys[i] == "" {
-			rest[i] = name
-		}
-	}
-	return rest, slices.DeleteFunc(sheetFields(s), func(f sheet.Field) bool { return slices.Contains(keys, f.Key) })
+func mappingOf(s *integration.System, header []string) sheet.Mapping {
+	return sheet.GuessRest(header, sheetFields(s), namedColumns(s))
 }
 
 // missing returns the first required field that no column holds, or "".
@@ -180,35 +128,4 @@ func missing(keys []string) string {
 		}
 	}
 	return ""
-}
-
-var separators = strings.NewReplacer("_", "", "-", "", " ", "")
-
-// propose returns a likely key for columns without one: by the name, or else by the values.
-func propose(s *integration.System, names, keys []string, values [][]string) []string {
-	rest, unused := unmapped(s, names, keys)
-	out := make([]string, len(names))
-	offer := func(key string, fits func(i int) bool) {
-		for i := range rest {
-			if rest[i] != "" && out[i] == "" && !slices.Contains(keys, key) && !slices.Contains(out, key) && fits(i) {
-				out[i] = key
-			}
-		}
-	}
-	for _, f := range fieldsOf(s) {
-		for _, hint := range strings.Fields(f.key + " " + f.headings + " " + f.hints) {
-			offer(f.key, func(i int) bool { return strings.ToLower(separators.Replace(lastMember(names[i]))) == hint })
-		}
-	}
-	for at, key := range sheet.Propose(rest, unused, keys) {
-		offer(key, func(i int) bool { return i == at && key != "" && hasChinese(names[i]) })
-	}
-	all := func(fits func(string) bool) func(int) bool {
-		return func(i int) bool {
-			return len(values[i]) > 0 && !slices.ContainsFunc(values[i], func(v string) bool { return !fits(v) })
-		}
-	}
-	offer("phone", all(func(v string) bool { return len(v) == 11 && domain.ValidPhone(v) }))
-	offer(keyContent, all(func(v string) bool { return hasChinese(v) && len([]rune(v)) >= 12 }))
-	return out
 }

@@ -31,21 +31,31 @@ func (r *reader) unknownUrgency(t *ticket) string {
 	return doubt.Word
 }
 
-// ringUnknownUrgency rings once for each word of a system.
+// ringUnknownUrgency rings once for each word of a system. r is nil for a row that waits for the desk.
 func (b *Tickets) ringUnknownUrgency(ctx context.Context, s *integration.System, t *ticket, r *domain.Record, outcome string) error {
-	if t.unknownUrgency == "" || t.state == meansFinished || outcome != "added" && (b.isHistory(t) || b.integrations.Done(r)) {
+	if t.unknownUrgency == "" || t.state == meansFinished || outcome != "added" && (b.isHistory(t) || r != nil && b.integrations.Done(r)) {
 		return nil
 	}
 	return b.app.Intake.Ring(ctx, intake.Cry{Key: s.ID.String() + "/urgency/" + t.unknownUrgency, Tenant: s.Tenant, About: r,
 		Why: "看不懂工单的紧急程度“" + t.unknownUrgency + "”"})
 }
 
+// story returns the texts that may hold a cry or an accusation. Those are all, where no column is known to be the content.
+func (t *ticket) story() []string {
+	if t.text[keyContent] == "" {
+		return []string{t.text["title"], t.remarks(false), t.remarks(true), t.text[keyNumber]}
+	}
+	return []string{t.text["title"], t.text[keyContent]}
+}
+
+func (b *Tickets) cries(t *ticket) bool { return !b.isHistory(t) && danger.In(t.story()...) }
+
 // ringRefused rings for a cry in a row that cannot be taken, since nobody may be watching the sender's side.
 func (b *Tickets) ringRefused(ctx context.Context, s *integration.System, t *ticket) error {
-	if b.isHistory(t) || !danger.In(t.text["title"], t.text[keyContent]) {
+	if !b.cries(t) {
 		return nil
 	}
-	key := integration.ID("refused cry", s.ID.String(), t.text["title"], t.text[keyContent])
+	key := integration.ID(append([]string{"refused cry", s.ID.String()}, t.story()...)...)
 	return b.app.Intake.Ring(ctx, intake.Cry{Key: key.String(), Tenant: s.Tenant,
-		Why: fmt.Sprintf("%s的第 %d 行工单没有收下，请电话向对方问清", s.Name, t.row)})
+		Why: fmt.Sprintf("%s的第 %d 行工单没有收下，请到“外部系统”页核对，或电话向对方问清", s.Name, t.row)})
 }

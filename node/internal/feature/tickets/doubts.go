@@ -44,6 +44,11 @@ func (d TicketDoubt) is(other TicketDoubt) bool {
 	return d.Kind == other.Kind && d.Field == other.Field && d.Word == other.Word && (d.Word != "" || d.Name == other.Name)
 }
 
+func (t *ticket) doubt(d TicketDoubt) { t.doubts = append(t.doubts, d) }
+
+// isGrave reports a doubt by which a ticket may be missed or late. An unknown column or village is none.
+func (d TicketDoubt) isGrave() bool { return d.Kind != doubtColumn && d.Field != keyVillage }
+
 // add counts one more row with a doubt.
 func (all *doubts) add(d TicketDoubt) {
 	if at := slices.IndexFunc(*all, d.is); at >= 0 {
@@ -77,7 +82,8 @@ func (d TicketDoubt) says() domain.Text {
 	case d.Kind == doubtColumn:
 		return health.Say("不认识“%s”这一列，内容已记入备注", "The column “%s” is not known. Its values are in the notes.", d.Name)
 	case d.Kind == doubtSheet:
-		return health.Say("工作表“%s”里找不到工单编号或内容，没有导入", "The sheet “%s” has no number or content, and was not imported.", d.Name)
+		return health.Say("工作表“%s”是隐藏的，或里面找不到工单编号或内容，没有导入",
+			"The sheet “%s” is hidden or has no number or content, and was not imported.", d.Name)
 	case d.Kind == doubtValue:
 		return health.Say("“%s”有的值不能用（可能被 Excel 改坏了），原文已记入备注",
 			"Some values of “%s” cannot be used; Excel may have damaged them. They are in the notes.", d.Name)
@@ -143,13 +149,13 @@ func (b *Tickets) keepDoubts(s *integration.System, found doubts, read []layout)
 	return b.integrations.Keep(bucketDoubts, s.ID[:], open, time.Now().Add(batchesKept))
 }
 
-// doubtTrouble tells the box's health of doubts by which a ticket may be missed or late. An unknown column or village is none.
+// doubtTrouble tells the box's health of grave doubts.
 func (b *Tickets) doubtTrouble(s *integration.System) (why domain.Text, err error) {
 	if !s.Can(integration.Tickets) {
 		return why, nil
 	}
 	open, err := b.openDoubts(s)
-	if slices.ContainsFunc(open, func(d TicketDoubt) bool { return d.Kind != doubtColumn && d.Field != keyVillage }) {
+	if slices.ContainsFunc(open, TicketDoubt.isGrave) {
 		why = text("工单里有看不懂的内容，请系统管理员按“对应字段”说明",
 			"Something in its tickets is not understood. The administrator can explain it under Map columns.")
 	}

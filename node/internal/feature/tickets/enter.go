@@ -15,6 +15,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/core/health"
 	"github.com/fengqiao/fengqiao/node/internal/core/intake"
 	"github.com/fengqiao/fengqiao/node/internal/core/matter"
+	"github.com/fengqiao/fengqiao/node/internal/core/policy"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
 	"github.com/fengqiao/fengqiao/node/internal/lib/errs"
 	"github.com/fengqiao/fengqiao/node/internal/lib/wire"
@@ -26,8 +27,9 @@ import (
 const piece = 1500
 
 func (b *Tickets) enter(ctx context.Context, s *integration.System, t *ticket) (TicketOutcome, error) {
-	out := TicketOutcome{Row: t.row, Sheet: t.sheet, Outer: t.text["number"], Outcome: "refused", Why: t.wrong}
+	out := TicketOutcome{Row: t.row, Sheet: t.sheet, Outer: t.text["number"], Outcome: "refused"}
 	if t.wrong != nil {
+		out.Why = &t.wrong.Message
 		return out, b.ringRefused(ctx, s, t)
 	}
 	entering := &b.entering[laneOf(s, t)]
@@ -45,7 +47,9 @@ func (b *Tickets) enter(ctx context.Context, s *integration.System, t *ticket) (
 	default:
 		out.Outcome, out.ID, out.Number, out.stateKept = outcome, r.ID.String(), r.Number, t.stateKept
 		if !r.Erased { // An erased matter takes no words, so a cry under its number is as good as refused.
-			out.Why = t.warning
+			if len(t.warnings) > 0 {
+				out.Why = new(text("已收下，但"+t.warnings[0].Message.ZH, "Taken. "+t.warnings[0].Message.EN))
+			}
 			return out, b.ringUnknownUrgency(ctx, s, t, r, outcome)
 		}
 	}
@@ -106,14 +110,16 @@ func (b *Tickets) create(ctx context.Context, s *integration.System, t *ticket, 
 
 const fieldDue = "external_due"
 
-// whereOf finds the village, and the tenant whose matter it is. named is the village that the administrator gave its word.
+// whereOf finds the village, and the tenant whose matter it is. named is the village that somebody gave its word.
+// Without either, the address, title or content names the village. That never sends a ticket to another township.
 func (b *Tickets) whereOf(s *integration.System, t *ticket, named string) (village, tenant string) {
 	b.placing.Lock()
 	defer b.placing.Unlock()
 	p := b.app.Node.Policy()
 	if b.placed != p {
-		b.places, b.placed = p.Places(), p
+		b.places, b.villages, b.placed = p.Places(), map[string]policy.VillageNames{}, p
 	}
+	tenant = s.Tenant
 	for _, name := range []string{named, t.text["township"] + t.text["village"], t.text["village"], t.text["township"]} {
 		if name == "" || name == meansNothing {
 			continue
@@ -128,12 +134,19 @@ func (b *Tickets) whereOf(s *integration.System, t *ticket, named string) (villa
 		if o := p.ByCode[found[0]]; o != nil && o.Level == domain.LevelVillage {
 			village = o.Code
 		}
-		if tenant = p.TenantOf(found[0]); slices.Contains(p.MemberTenants(), tenant) {
-			return village, tenant
+		if slices.Contains(p.MemberTenants(), p.TenantOf(found[0])) {
+			tenant = p.TenantOf(found[0])
 		}
 		break
 	}
-	return village, s.Tenant
+	if village != "" || named == meansNothing {
+		return village, tenant
+	}
+	if b.villages[tenant] == nil {
+		b.villages[tenant] = p.VillageNames(tenant)
+	}
+	t.villageGuessed = true
+	return b.villages[tenant].In(t.text[keyVillage], t.text["place"], t.text["title"], t.text[keyContent]), tenant
 }
 
 // terms are what the source may change its mind about, as a line of the text.
@@ -226,7 +239,7 @@ func typeOf(source, word string) string {
 // rest is what the first note has beside the words: all that no field took.
 func (t *ticket) rest(s *integration.System) string {
 	lines := append([]string{t.remarks(false)}, t.stateLines()...)
-	unplaced := map[string]bool{"type": true, "township": t.village == "", "village": t.village == "",
+	unplaced := map[string]bool{"type": true, "township": t.village == "", "village": t.village == "" || t.villageGuessed,
 		"place": s.Source == integration.SourcePetition, "people": t.people() == 0,
 		keyState: t.state == meansReturned && t.text[keyReason] != ""}
 	for _, f := range fields {

@@ -58,6 +58,7 @@ func (b *Tickets) lookInto(ctx context.Context, s *integration.System, there map
 	}
 	defer folder.Close()
 	entries, err := fs.ReadDir(folder.FS(), ".")
+	err = errors.Join(err, b.forgetMissing(s, folder))
 	for _, e := range entries {
 		name := e.Name()
 		info, gone := e.Info()
@@ -79,7 +80,8 @@ func (b *Tickets) lookInto(ctx context.Context, s *integration.System, there map
 
 func (b *Tickets) take(ctx context.Context, s *integration.System, folder *os.Root, was fs.FileInfo) error {
 	name := was.Name()
-	out, err := b.bringFrom(ctx, s, folder, was)
+	desk := &sifting{tickets: b, system: s}
+	out, err := b.bringFrom(ctx, s, folder, was, desk)
 	if err != nil {
 		return err
 	}
@@ -87,18 +89,23 @@ func (b *Tickets) take(ctx context.Context, s *integration.System, folder *os.Ro
 		return err // more came meanwhile
 	}
 	sheetLeft := slices.ContainsFunc(out.Unclear, func(d TicketDoubt) bool { return d.Kind == doubtSheet })
-	if out.Problem == nil && out.Refused == 0 && !sheetLeft {
+	if out.Problem == nil && out.Refused+out.Waiting == 0 && !sheetLeft {
 		return folder.Remove(name)
 	}
 	if err := folder.MkdirAll(folderRefused, 0o770); err != nil {
 		return err
 	}
-	return folder.Rename(name, filepath.Join(folderRefused, b.integrations.Now().Format("20060102-150405-")+name))
+	moved := filepath.Join(folderRefused, b.integrations.Now().Format("20060102-150405-")+name)
+	if err := desk.keep(name, moved, out.Refused > 0 || sheetLeft); err != nil { // first, so that a crash forgets no row
+		return err
+	}
+	return folder.Rename(name, moved)
 }
 
-func (b *Tickets) bringFrom(ctx context.Context, s *integration.System, folder *os.Root, info fs.FileInfo) (TicketBatch, error) {
+func (b *Tickets) bringFrom(ctx context.Context, s *integration.System, folder *os.Root, info fs.FileInfo, desk *sifting,
+) (TicketBatch, error) {
 	if info.Size() > mostBytes {
-		return b.bring(ctx, s, integration.Plain(info.Name(), 80), unreadable(errTooLarge.ZH, errTooLarge.EN))
+		return b.bring(ctx, s, info.Name(), unreadable(errTooLarge.ZH, errTooLarge.EN), nil)
 	}
 	file, err := folder.Open(info.Name())
 	if err != nil {
@@ -106,5 +113,5 @@ func (b *Tickets) bringFrom(ctx context.Context, s *integration.System, folder *
 	}
 	defer file.Close()
 	b.integrations.Used(s, "", integration.Tickets, nil)
-	return b.bringFile(ctx, s, info.Name(), file)
+	return b.bringFile(ctx, s, info.Name(), file, desk)
 }

@@ -105,6 +105,11 @@ func (k known) anotherCaller(t *ticket) string {
 func (b *Tickets) matterOf(s *integration.System, t *ticket) (envelope.RecordID, map[string]any, error) {
 	id := s.TicketID(t.text["number"])
 	first, err := b.integrations.Find(id)
+	if first == nil && err == nil && t.wrapped != "" { // Earlier releases stored such a number as it was written.
+		if first, err = b.integrations.Find(s.TicketID(t.wrapped)); first != nil {
+			id = first.ID
+		}
+	}
 	if first == nil || first.Erased {
 		return id, map[string]any{}, err
 	}

@@ -1,81 +1,55 @@
 package tickets
 
 import (
-	"bufio"
 	"bytes"
 	"cmp"
+	"encoding/csv"
 	"fmt"
-	"io"
 	"regexp"
 	"slices"
 	"strings"
 	"time"
 
-	"github.com/fengqiao/fengqiao/cluster/envelope"
+	"github.com/fengqiao/fengqiao/node/api"
 	"github.com/fengqiao/fengqiao/node/domain"
+	"github.com/fengqiao/fengqiao/node/internal/app"
 	"github.com/fengqiao/fengqiao/node/internal/lib/sheet"
 	"github.com/fengqiao/fengqiao/node/internal/model/integration"
 )
 
-// This file keeps the samples from which the administrator maps a system's columns. They stay in memory, for a day.
+// This file gives the importer the samples from which the administrator maps a system's columns.
 
 const (
-	fromUpload = "upload" // a file that the administrator has, and so may read
-	fromLatest = "latest" // the last file or request, whose texts the administrator may not read
-
 	sampleRows  = 200
 	sampleBytes = 256 << 10
-	sampleChars = 200
 	sampleKept  = 24 * time.Hour
 )
 
-type sampleName struct {
-	system envelope.RecordID
-	from   string
-}
-
+// sample is the beginning of the last file that came, without the texts that the administrator may not read. It stays in memory.
 type sample struct {
-	at   time.Time
-	file source
-	body *integration.Body // in place of a file
+	at    time.Time
+	table [][]string
 }
 
-// shortCopy copies the first rows of every part, with each cell as change makes it.
-func shortCopy(src source, change func(heading string, c sheet.Cell) sheet.Cell) (source, error) {
-	out := source{unread: src.unread, problem: src.problem}
-	for _, p := range src.parts {
-		var rows []sheet.Row
-		room := sampleBytes / len(src.parts)
-		for row, err := range p.rows {
-			if err != nil {
-				return out, err
-			}
-			row.Cells = slices.Clone(row.Cells)
-			for i, c := range row.Cells {
-				row.Cells[i] = change(p.names[i], c)
-				room -= len(row.Cells[i].Text) + 64
-			}
-			if rows = append(rows, row); len(rows) == sampleRows || room < 0 {
-				break
-			}
+// beginningOf copies the header and the first rows of a part, with each cell as change makes it.
+func beginningOf(p part, change func(heading string, c sheet.Cell) string) ([][]string, error) {
+	table := [][]string{sheet.ColumnNames(p.table.Header)}
+	for row, err := range p.rows {
+		if err != nil {
+			return nil, err
 		}
-		t := p.table // the copy must not hold on to the file
-		p.table = &sheet.Table{Format: t.Format, Encoding: t.Encoding, Sheet: t.Sheet, Header: t.Header, Above: t.Lines()}
-		p.broken, p.rows = 0, func(yield func(sheet.Row, error) bool) {
-			for _, row := range rows {
-				if !yield(row, nil) {
-					return
-				}
-			}
+		cells := make([]string, len(row.Cells))
+		for i, c := range row.Cells {
+			cells[i] = change(table[0][i], c)
 		}
-		out.parts = append(out.parts, p)
+		if row.Aside == "" {
+			table = append(table, cells)
+		}
+		if len(table) > sampleRows {
+			break
+		}
 	}
-	return out, nil
-}
-
-func shortened(_ string, c sheet.Cell) sheet.Cell {
-	c.Text = integration.Plain(c.Text, sampleChars)
-	return c
+	return table, nil
 }
 
 const veilMark = "…"
@@ -87,7 +61,7 @@ var (
 )
 
 // veiled leaves of a value what tells its column's meaning, and not who called or why.
-func veiled(heading string, c sheet.Cell) sheet.Cell {
+func veiled(heading string, c sheet.Cell) string {
 	value := strings.TrimSpace(cmp.Or(c.Shown, c.Text))
 	_, isTime := sheet.ReadTime(c.Text)
 	_, isClock := sheet.ReadClock(c.Text)
@@ -96,7 +70,7 @@ func veiled(heading string, c sheet.Cell) sheet.Cell {
 	isWord := len(runes) <= 6 && (usualMeaning(keyState, value) != "" || usualUrgencies.MatchString(value))
 	switch {
 	case value == "" || !personalHeading.MatchString(heading) && (isTime || isClock || isPeriod || isWord):
-		return sheet.Cell{Text: c.Text, Kind: c.Kind}
+		return c.Text
 	case code.MatchString(value) && (!personalHeading.MatchString(heading) || domain.ValidPhone(value)):
 		value = longDigits.ReplaceAllStringFunc(value, func(run string) string { return run[:3] + "****" + run[len(run)-2:] })
 	case len(runes) <= 4:
@@ -104,70 +78,99 @@ func veiled(heading string, c sheet.Cell) sheet.Cell {
 	default:
 		value = fmt.Sprintf("%s%s（%d 字）", string(runes[:2]), veilMark, len(runes))
 	}
-	return sheet.Cell{Text: value}
+	return value
 }
 
 var usualUrgencies = regexp.MustCompile(`^(一般|普通|(非常|不)?紧急|[特加平]急|是|否|高|低)$`)
 
-// keepLatest keeps the beginning of a file that came, without its texts.
+// keepLatest keeps the beginning of a file that came.
 func (b *Tickets) keepLatest(s *integration.System, src source) error {
-	short, err := shortCopy(src, veiled)
-	if err == nil && len(short.parts) > 0 {
-		b.samples.Store(sampleName{s.ID, fromLatest}, &sample{at: b.integrations.Now(), file: short})
+	if len(src.parts) == 0 {
+		return nil
+	}
+	table, err := beginningOf(src.parts[0], veiled)
+	if err == nil {
+		b.samples.Store(s.ID, &sample{b.integrations.Now(), table})
 	}
 	return err
 }
 
-// uploadSample keeps a table or a JSON text as a sample. It enters no ticket.
-func (b *Tickets) uploadSample(c integration.Call, body io.Reader) (out TicketMapping, err error) {
-	kept, buffered := &sample{at: b.integrations.Now()}, bufio.NewReader(body)
-	if head, _ := buffered.Peek(64); isJSON(head) {
-		raw, err := io.ReadAll(io.LimitReader(buffered, sampleBytes+1))
-		switch {
-		case err != nil:
-			return out, errCut
-		case len(raw) > sampleBytes:
-			return out, refusal(text("JSON 样例最多 256 KB，留几件工单即可", "A JSON sample may have 256 KB. A few tickets are enough."))
-		}
-		if kept.body, err = integration.ParseBody(raw); err != nil {
-			return out, err
-		}
-	} else if err := b.withSpooled(buffered, func(file io.ReaderAt, size int64) error {
-		src, err := fileSource(c.System, c.Query("name"), file, size)
-		if err == nil {
-			kept.file, err = shortCopy(src, shortened)
-		}
-		return err
-	}); err != nil {
+// trySample begins an import that enters no ticket.
+func (b *Tickets) trySample(c integration.Call, data []byte) (out api.Import, err error) {
+	var table [][]string
+	switch {
+	case len(data) == 0:
+		table, err = b.latestOf(c.System)
+	case jsonStart.Match(bytes.TrimPrefix(data, []byte("\ufeff"))):
+		table, err = jsonTable(c.System, data)
+	}
+	if err != nil {
 		return out, err
 	}
-	if kept.file.problem != nil {
-		return out, refusal(*kept.file.problem)
+	if table != nil {
+		var file bytes.Buffer
+		if err := csv.NewWriter(&file).WriteAll(table); err != nil {
+			return out, err
+		}
+		data = file.Bytes()
 	}
-	b.samples.Store(sampleName{c.System.ID, fromUpload}, kept)
-	return b.preview(c, TicketTrial{From: fromUpload, ColumnsIn: c.System.ColumnsIn, NotedIn: c.System.NotedIn, WordsIn: c.System.WordsIn})
+	f := &feed{tickets: b, system: c.System, lang: c.Caller.Lang, isSample: true}
+	return b.app.Imports.Try(c.Caller, kindTickets, f, app.FeedFile{Name: cmp.Or(c.Query("name"), c.System.Name), Data: data})
 }
 
 var jsonStart = regexp.MustCompile(`^\s*(\[\s*)?\{\s*"`)
 
-func isJSON(head []byte) bool { return jsonStart.Match(bytes.TrimPrefix(head, []byte("\ufeff"))) }
+func jsonTable(s *integration.System, data []byte) ([][]string, error) {
+	if len(data) > sampleBytes {
+		return nil, refusal(text("JSON 样例最多 256 KB，留几件工单即可", "A JSON sample may have 256 KB. A few tickets are enough."))
+	}
+	body, err := integration.ParseBody(data)
+	if err != nil {
+		return nil, err
+	}
+	return tableOf(s, body, func(_ string, c sheet.Cell) string { return c.Text })
+}
 
-// sampleOf returns a sample as the settings s read it. Its time is zero if there is none.
-func (b *Tickets) sampleOf(s *integration.System, from string) (src source, at time.Time, err error) {
+func tableOf(s *integration.System, body *integration.Body, change func(string, sheet.Cell) string) ([][]string, error) {
+	src := bodySource(s, body)
+	if src.problem != nil {
+		return nil, refusal(*src.problem)
+	}
+	return beginningOf(src.parts[0], change)
+}
+
+// latestOf returns the last file or request. It has an empty column for each that was named or not understood before.
+func (b *Tickets) latestOf(s *integration.System) (table [][]string, err error) {
 	b.forgetOldSamples()
-	kept := &sample{}
-	if found, there := b.samples.Load(sampleName{s.ID, from}); there {
+	kept := &sample{table: [][]string{nil}}
+	if found, there := b.samples.Load(s.ID); there {
 		kept = found.(*sample)
 	}
-	if body, at := b.integrations.Sample(s, integration.Tickets); from == fromLatest && at.After(kept.at) {
-		src, err = shortCopy(bodySource(s, body), veiled)
-		return src, at, err
+	table = slices.Clone(kept.table)
+	if body, at := b.integrations.Sample(s, integration.Tickets); at.After(kept.at) {
+		if table, err = tableOf(s, body, veiled); err != nil {
+			return nil, err
+		}
 	}
-	if kept.body != nil {
-		src, err = shortCopy(bodySource(s, kept.body), shortened)
-		return src, kept.at, err
+	open, err := b.openDoubts(s)
+	earlier := s.In()
+	for _, d := range open {
+		if d.Kind == doubtColumn {
+			earlier = append(earlier, integration.Column{Heading: d.Name})
+		}
 	}
-	return kept.file, kept.at, nil
+	for _, column := range earlier {
+		if !slices.Contains(table[0], column.Heading) {
+			for i := range table {
+				table[i] = append(slices.Clip(table[i]), "")
+			}
+			table[0][len(table[0])-1] = column.Heading
+		}
+	}
+	if len(table[0]) == 0 {
+		return nil, refusal(text("还没有样例：请上传一份，或让对方先发一次", "There is no sample yet. Upload one, or have the system send something."))
+	}
+	return table, err
 }
 
 func (b *Tickets) forgetOldSamples() {

@@ -1,7 +1,6 @@
 package tickets
 
 import (
-	"encoding/csv"
 	"errors"
 	"io"
 	"iter"
@@ -19,18 +18,16 @@ import (
 // source is a file or a request.
 type source struct {
 	parts   []part
-	unread  []string     // sheets that are no table
-	skipped []int        // rows that are totals, remarks or titles
+	unread  []string     // sheets that are no table, or hidden
 	problem *domain.Text // nothing of it can be read
 }
 
 // part is a table of a source. The sheets of a workbook that have the same headings are one.
 type part struct {
 	sheet  string // only where the workbook has several
-	names  []string
+	chosen string // the sheet by which the importer finds it; "" for the first table
 	table  *sheet.Table
 	rows   iter.Seq2[sheet.Row, error]
-	broken int // the row in which the file breaks off, or 0
 }
 
 const (
@@ -42,73 +39,42 @@ const (
 
 func unreadable(zh, en string) source { return source{problem: new(text(zh, en))} }
 
-// fileSource opens every sheet of a file.
-func fileSource(s *integration.System, name string, file io.ReaderAt, size int64) (src source, err error) {
+// fileSource opens every sheet of a file. only may limit it to some rows.
+func fileSource(s *integration.System, name string, file io.ReaderAt, size int64, only func(string, int) bool) (src source, err error) {
 	var refused *sheet.FileError
-	first, err := sheet.ReadFor(sheetFields(s), file, size, sheet.Options{Name: name})
+	how := sheet.Options{Name: name, SkipHidden: true, Only: only}
+	first, err := sheet.ReadFor(sheetFields(s), file, size, how)
 	if errors.As(err, &refused) {
 		return source{problem: &refused.Message}, nil
 	} else if err != nil {
 		return src, err
 	}
-	if err := src.add(first); err != nil {
-		return src, err
-	}
-	for _, other := range first.Unread {
-		t, err := sheet.ReadFor(sheetFields(s), file, size, sheet.Options{Name: name, Sheet: other})
+	src.add(first)
+	src.unread = slices.Clone(first.Unseen)
+	for _, how.Sheet = range first.Unread {
+		t, err := sheet.ReadFor(sheetFields(s), file, size, how)
 		switch {
 		case errors.As(err, &refused) && refused.Code == "empty":
 		case errors.As(err, &refused):
-			src.unread = append(src.unread, other)
+			src.unread = append(src.unread, how.Sheet)
 		case err != nil:
 			return src, err
 		default:
-			if err := src.add(t); err != nil {
-				return src, err
-			}
-		}
-	}
-	if first.Format == sheet.CSV && brokenOff(file, size) {
-		for row, err := range first.Rows() {
-			if err != nil {
-				return src, err
-			}
-			src.parts[0].broken = row.Number
+			src.add(t)
 		}
 	}
 	return src, nil
 }
 
-func (src *source) add(t *sheet.Table) error {
-	p := part{names: columnNames(t.Header), table: t, rows: t.Rows()}
+func (src *source) add(t *sheet.Table) {
+	p := part{table: t, rows: t.AllRows()}
 	if len(t.Sheets) > 1 {
 		p.sheet = t.Sheet
 	}
+	if len(src.parts) > 0 {
+		p.chosen = t.Sheet
+	}
 	src.parts = append(src.parts, p)
-	asides, err := t.Asides()
-	for _, a := range asides {
-		if a.Why != sheet.AsideHeader && len(src.skipped) < mostSkipped {
-			src.skipped = append(src.skipped, a.Number)
-		}
-	}
-	return err
-}
-
-// brokenOff reports whether the last line has no end, and fewer cells than the one before.
-func brokenOff(file io.ReaderAt, size int64) bool {
-	var end [1]byte
-	if n, _ := file.ReadAt(end[:], size-1); n == 0 || end[0] == '\n' {
-		return false
-	}
-	lines := csv.NewReader(io.NewSectionReader(file, 0, size))
-	lines.FieldsPerRecord, lines.LazyQuotes, lines.ReuseRecord = -1, true, true
-	for before, last := 0, 0; ; {
-		cells, err := lines.Read()
-		if err != nil {
-			return errors.Is(err, io.EOF) && last < before
-		}
-		before, last = last, len(cells)
-	}
 }
 
 // bodySource reads a request as the table that it stands for. Members of a ticket are named
@@ -143,7 +109,7 @@ func bodySource(s *integration.System, body *integration.Body) source {
 			}
 		}
 	}
-	return source{parts: []part{{names: columnNames(header), table: &sheet.Table{Header: header}, rows: rows}}}
+	return source{parts: []part{{table: &sheet.Table{Header: header}, rows: rows}}}
 }
 
 // relativeTo names the members of an item from its list on. Where a member outside has the same name, the ticket's counts.
@@ -177,7 +143,7 @@ func listOf(s *integration.System, body *integration.Body) string {
 				names = append(names, strings.TrimPrefix(path, list+"."))
 			}
 		}
-		keys := keysOf(s, names)
+		keys := mappingOf(s, names)
 		if missing(keys) == "" {
 			return list
 		}

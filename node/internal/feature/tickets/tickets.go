@@ -26,10 +26,11 @@ type Tickets struct {
 	integrations *integration.Service
 	entering     [lanes]sync.Mutex // by number, so that one that comes twice at once is seen to stand
 	placing      sync.Mutex
-	places       *sheet.Divisions // under placing, as of placed
+	places       *sheet.Divisions               // under placing, as of placed
+	villages     map[string]policy.VillageNames // by tenant, likewise
 	placed       *policy.Policy
 	doubting     sync.Mutex       // guards the open doubts of all systems
-	samples      sync.Map         // by sampleName
+	samples      sync.Map         // by system
 	looked       map[string]stamp // files of the folders, at the last look
 }
 
@@ -52,18 +53,20 @@ func New(a *app.App, reg *app.Registry, integrations *integration.Service) *Tick
 	byKey.Path, byKey.ID, byKey.Summary = "/door/tickets/file", "bringTicketFile", "Bring a CSV file or workbook of tickets"
 	byDesk.Path, byDesk.ID, byDesk.Summary = "/systems/:id/tickets", "uploadTickets", "Bring the file that a system exported"
 	byDesk.Right, byDesk.Repeat = route.Desk, route.Harmless
-	sample := byDesk
-	sample.Path, sample.ID, sample.Summary = "/systems/:id/tickets/sample", "uploadTicketSample", "Show how a sample would be read"
-	sample.Right = route.System
+	trial := byDesk
+	trial.Path, trial.ID, trial.Summary = "/systems/:id/tickets/trial", "tryTickets", "Begin the import of a system's file, with a trial"
+	sample := trial
+	sample.Path, sample.ID, sample.Right = "/systems/:id/tickets/mapping", "mapTickets", route.System
+	sample.Summary = "Begin an import that only saves the mapping: of a table or JSON text, or without one of what the system sent last"
+	a.Imports.Offer(app.FeedKind{ID: kindTickets, Title: text("12345 工单", "12345 tickets"), Roles: route.Desk.Who,
+		Fields: sheetFields(&integration.System{}), Cues: []string{"工单", "12345", "热线"}, Open: b.hotlineFeed})
 	integrations.AskForTroubles(b.doubtTrouble)
 	reg.Routes(
 		integration.RouteAny[OuterTickets](b.integrations, integration.Tickets,
 			route.Route{Method: route.Post, Path: "/door/tickets", ID: "bringTickets", Limit: mostJSON,
 				Summary: "Bring tickets in this or the system's own JSON; the same again adds what is new, or nothing"}, b.post),
-		route.New(sample, integration.About(b.integrations, b.uploadSample)),
-		route.New(route.Route{Right: route.System, Method: route.Post, Path: "/systems/:id/tickets/preview", ID: "previewTickets",
-			Repeat: route.Harmless, Summary: "Try a mapping on the uploaded sample, or on what the system sent last"},
-			integration.About(b.integrations, b.preview)),
+		route.New(trial, integration.About(b.integrations, b.tryFile)),
+		route.New(sample, integration.About(b.integrations, b.trySample)),
 		integration.Route(b.integrations, integration.Tickets, byKey, b.upload),
 		route.New(byDesk, integration.About(b.integrations, b.upload)),
 		route.New(route.Route{Right: integration.Sees, Method: route.Get, Path: "/systems/:id/tickets", ID: "listTicketBatches",
@@ -73,6 +76,7 @@ func New(a *app.App, reg *app.Registry, integrations *integration.Service) *Tick
 	reg.Consumer(jobs.Consumer{Name: "tickets.alarms", InTrial: true, Kinds: ticketKinds, Scope: b.app.Intake.SeatScope,
 		Rescan: b.rescanOpen, Handle: b.ringAdded})
 	b.registerTwins(reg)
+	b.registerWaiting(reg)
 	return b
 }
 
@@ -89,6 +93,7 @@ type TicketBatch struct {
 	Added   int             `json:"added"` // to matters that stood
 	Same    int             `json:"same"`
 	Refused int             `json:"refused"`
+	Waiting int             `json:"waiting,omitempty"` // rows of a folder's file that were left to the desk
 	Problem *domain.Text    `json:"problem,omitempty"` // nothing of it could be read
 	Rows    []TicketOutcome `json:"rows"`
 	Unclear []TicketDoubt   `json:"unclear,omitempty"`
@@ -110,12 +115,13 @@ type TicketOutcome struct {
 
 // TicketBatches are the newest first.
 type TicketBatches struct {
-	Items   []TicketBatch `json:"items"`
-	Unclear []TicketDoubt `json:"unclear"` // that nobody has answered
+	Items   []TicketBatch    `json:"items"`
+	Unclear []TicketDoubt    `json:"unclear"` // that nobody has answered
+	Waiting []WaitingTickets `json:"waiting,omitempty"`
 }
 
 func (b *Tickets) post(c integration.Call, body *integration.Body) (TicketBatch, error) {
-	out, err := b.bring(c.Context, c.System, "", bodySource(c.System, body))
+	out, err := b.bring(c.Context, c.System, "", bodySource(c.System, body), nil)
 	if err == nil && out.Problem != nil {
 		err = b.integrations.RingRefused(c.Context, c.System)
 	}
@@ -129,7 +135,7 @@ func (b *Tickets) upload(c integration.Call, file io.Reader) (TicketBatch, error
 	if c.Credential() == "" { // A system's own requests are logged with its key.
 		b.integrations.Used(c.System, "", integration.Tickets, nil)
 	}
-	return unlessUnread(b.bringFile(c.Context, c.System, c.Query("name"), file))
+	return unlessUnread(b.bringFile(c.Context, c.System, c.Query("name"), file, nil))
 }
 
 func unlessUnread(out TicketBatch, err error) (TicketBatch, error) {
@@ -144,7 +150,11 @@ func refusal(why domain.Text) error { return errs.Wrong("", "unreadable", why.ZH
 func (b *Tickets) batches(c integration.Call, _ route.None) (TicketBatches, error) {
 	rows, err := b.app.KV.Scan(bucketBatches, c.System.ID[:], batchesShown)
 	open, failed := b.openDoubts(c.System)
-	out, err := TicketBatches{make([]TicketBatch, len(rows)), open}, errors.Join(err, failed)
+	waiting, unread := b.waitingOf(c.System)
+	out, err := TicketBatches{Items: make([]TicketBatch, len(rows)), Unclear: open}, errors.Join(err, failed, unread)
+	for _, w := range waiting {
+		out.Waiting = append(out.Waiting, w.WaitingTickets)
+	}
 	for i, row := range rows {
 		err = errors.Join(err, json.Unmarshal(row.Value, &out.Items[i]))
 	}

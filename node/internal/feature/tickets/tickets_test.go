@@ -12,6 +12,7 @@ import (
 	"time"
 
 	"github.com/fengqiao/fengqiao/cluster/envelope"
+	"github.com/fengqiao/fengqiao/node/api"
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/core/matter"
 	"github.com/fengqiao/fengqiao/node/internal/core/policy"
@@ -395,24 +396,26 @@ func TestMappingByExample(t *testing.T) {
 	if _, err := h.post(body); !fixture.RefusedAs(err, "unreadable") {
 		t.Fatalf("a request without a mapping is taken: %v", err)
 	}
-	var seen tickets.TicketMapping
-	h.asAdmin("previewTickets", tickets.TicketTrial{From: "latest"}, &seen)
+	admin := h.Admin(domain.RoleSystemAdmin)
+	var seen api.Import
+	h.asAdmin("mapTickets", []byte{}, &seen)
+	proposed := map[string]string{}
 	for _, c := range seen.Columns {
 		if c.Proposed != "" {
-			h.settings.ColumnsIn = append(h.settings.ColumnsIn, c.Header+"="+c.Proposed)
+			proposed[c.Header] = c.Proposed
 		}
 	}
-	want := []string{"caller.name=name", "caller.tel=phone", "createTime=at", "detail.desc=content", "orderId=number"}
-	if !slices.Equal(h.settings.ColumnsIn, want) || len(seen.Missing) != 2 {
-		t.Fatalf("proposed %q, missing %q", h.settings.ColumnsIn, seen.Missing)
+	want := map[string]string{"caller.name": "name", "caller.tel": "phone", "createTime": "at", "detail.desc": "content", "orderId": "number"}
+	if !maps.Equal(proposed, want) || seen.State != "mapping" {
+		t.Fatalf("proposed %q in the state %s", proposed, seen.State)
 	}
-	h.asAdmin("previewTickets", tickets.TicketTrial{From: "latest", ColumnsIn: want}, &seen)
-	page := fmt.Sprint(seen.Columns, seen.Words)
-	if seen.Taken != 2 || !strings.Contains(page, "2026-03-01 09:10") ||
+	seen = h.say(admin, seen, api.MappingInput{Columns: want})
+	page := fmt.Sprint(seen, h.grid(admin, seen))
+	if seen.Rows != 2 || !strings.Contains(page, "2026-03-01 09:10") ||
 		slices.ContainsFunc([]string{"王小二", "李小三", "13800000601"}, func(secret string) bool { return strings.Contains(page, secret) }) {
-		t.Errorf("%d are taken, and the administrator reads %s", seen.Taken, page)
+		t.Errorf("%d are taken, and the administrator reads %s", seen.Rows, page)
 	}
-	h.explain()
+	h.commit(admin, seen)
 	batch, err := h.post(body)
 	if h.must(err); batch.New != 2 || batch.Rows[1].Outer != "1872345678901234562" ||
 		!strings.Contains(h.shown(h.matter(batch, 0)), "a.jpg、b.jpg") {
@@ -435,18 +438,21 @@ func TestMappingByExample(t *testing.T) {
 	}
 
 	const table = "GDBH,诉求内容,紧急程度\nG-1,村口的路灯不亮,二级\n"
-	h.asAdmin("uploadTicketSample", []byte(table), &seen)
-	if seen.Columns[0].Proposed != "number" || seen.Columns[1].Stored != "村口的路灯不亮" || seen.Words[0].Key != "urgency:二级" {
+	h.asAdmin("mapTickets", []byte(table), &seen)
+	if seen.Columns[0].Proposed != "number" {
+		t.Errorf("%+v", seen.Columns)
+	}
+	seen = h.say(admin, seen, api.MappingInput{Columns: map[string]string{"GDBH": "number"}})
+	if h.grid(admin, seen)[0].Cells[1].Value != "村口的路灯不亮" || seen.Questions[0].Value != "二级" {
 		t.Errorf("%+v", seen)
 	}
-	h.settings.ColumnsIn = append(want, "GDBH=number")
-	h.explain()
-	h.file("1 0 0 0", table) // the sample made no matter
+	h.commit(admin, h.say(admin, seen, api.MappingInput{Answers: map[string]map[string]string{"urgency": {"二级": "urgent"}}}))
+	if r := h.matter(h.file("1 0 0 0", table), 0); r.Text("urgency") != "urgent" { // The sample made no matter.
+		t.Errorf("the answer is not used: %v", r.Open)
+	}
 	h.Time.Add(25 * time.Hour)
-	for _, from := range []string{"upload", "latest"} {
-		if h.asAdmin("previewTickets", tickets.TicketTrial{From: from}, &seen); seen.At != 0 {
-			t.Errorf("the sample %s is kept for more than a day", from)
-		}
+	if h.asAdmin("mapTickets", []byte{}, &seen); len(h.grid(admin, seen)) != 0 {
+		t.Errorf("the sample is kept for more than a day: %+v", h.grid(admin, seen))
 	}
 }
 

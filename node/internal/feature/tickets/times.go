@@ -159,7 +159,7 @@ func (r *reader) readTimes(t *ticket, l layout, row sheet.Row) {
 				if r.meaning(key, shape) != "" { // the answer does not fit this value
 					d = TicketDoubt{Kind: doubtValue, Field: key, Name: c.heading}
 				}
-				r.doubts.add(d)
+				t.doubt(d)
 			}
 		}
 	}

@@ -129,7 +129,7 @@ func (r *reader) meaning(key, word string) string {
 
 func (r *reader) readWords(t *ticket) {
 	ask := func(key string) {
-		r.doubts.add(TicketDoubt{Kind: doubtWord, Field: key, Name: t.heading[key], Word: shortWord(t.text[key])})
+		t.doubt(TicketDoubt{Kind: doubtWord, Field: key, Name: t.heading[key], Word: shortWord(t.text[key])})
 	}
 	read := func(key string) string {
 		if t.text[key] == "" {
@@ -142,7 +142,6 @@ func (r *reader) readWords(t *ticket) {
 		return meaning
 	}
 	t.level, t.state = read(keyUrgency), read(keyState)
-	t.unknownUrgency = r.unknownUrgency(t)
 	if t.text[keyReason] != "" && (t.text[keyState] == "" || t.state == meansOpen) {
 		t.state = meansReturned
 	}

@@ -78,8 +78,8 @@ func (t *Table) month(file string) (year, month int) {
 	return year, month
 }
 
-// madeOn is the day on which a plan was written, which often lies in the month before.
-var madeOn = regexp.MustCompile(`(制表|填表|填报|编制|打印|印发)(日期|时间)?[: ]*[\d年月日./-]+`)
+// madeOn is the day on which a table was written, which often lies in another month or year than its rows.
+var madeOn = regexp.MustCompile(`(制表|填表|填报|报送|上报|导出|编制|打印|印发)(日期|时间)?[: ]*([\d年月日./-]+)`)
 
 // DayCells returns the cells with content in the columns of days. The error is a *FileError if a day has no certain date.
 func (t *Table) DayCells(columns []int) (cells []DayCell, err error) {
@@ -99,9 +99,9 @@ func (t *Table) DayCells(columns []int) (cells []DayCell, err error) {
 			}
 		}
 		var beyond error
-		err := part.walk(func(r Row, why Aside) bool {
+		err := part.walk(func(r Row) bool {
 			for _, i := range columns {
-				if text := trim(fold(r.Cells[i].Text)); why != "" || isDash(text) || isWeekdays(r, columns) {
+				if text := trim(fold(r.Cells[i].Text)); r.Aside != "" || isDash(text) || isWeekdays(r, columns) {
 					continue
 				}
 				if days[i] == "" {

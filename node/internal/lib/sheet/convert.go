@@ -23,7 +23,8 @@ type Record struct {
 	Row    int
 	Values map[string]any
 	Errors []*CellError
-	Words  []Reading // that stood for codes
+	Doubts []*CellError // of values that are taken, and that somebody should look at
+	Words  []Reading    // that stood for codes
 	// Continues: all but people is merged with the row above, whose record
 	// these people belong to. Values has them alone.
 	Continues bool
@@ -52,8 +53,10 @@ type Converter struct {
 	names   map[string]map[string][]string
 	words   map[string]map[string]Word
 	orgs    FindOrg
-	latest  string // day; one past today, since clocks differ
-	rowYear int    // for dates without one, of the row at hand
+	found   map[string][]string // what orgs has given
+	latest  string              // day; one past today, since clocks differ
+	rowYear int                 // for dates without one, of the row at hand
+	doubt   *CellError          // of the cell at hand
 
 	mapping    Mapping
 	points     []*Field
@@ -61,9 +64,10 @@ type Converter struct {
 	tableDatum func() datum
 	notes      []domain.Text
 
-	sheet     string // of the row at hand
-	sheetYear int    // that it names, if it is not the first
-	lineUnit  string // that it names above its header
+	sheet     string    // of the row at hand
+	sheetYear int       // that it names, if it is not the first
+	lineUnit  string    // that it names above its header
+	made      time.Time // when it says that it was made
 }
 
 // NewConverter checks the mapping. orgs may be nil when no field needs it.
@@ -78,6 +82,7 @@ func NewConverter(t *Table, fields []Field, m Mapping, orgs FindOrg, now time.Ti
 		names:   map[string]map[string][]string{},
 		words:   map[string]map[string]Word{},
 		orgs:    orgs,
+		found:   map[string][]string{},
 		latest:  now.In(local).AddDate(0, 0, 1).Format(dayForm),
 		Year:    t.year(),
 
@@ -114,8 +119,9 @@ func (c *Converter) enter(part *Table) {
 	lines := slices.Concat(part.Above, c.table.Above)
 	c.sheet, c.sheetYear, c.lineUnit = part.sheetName(), 0, unitAbove(lines)
 	if part != c.table {
-		c.sheetYear = yearOf(append(slices.Clone(part.Above), part.Sheet)...)
+		c.sheetYear = (&Table{Above: part.Above, Sheet: part.Sheet}).year()
 	}
+	c.made = part.made()
 	for _, f := range c.columns {
 		if f == nil {
 			continue
@@ -168,13 +174,23 @@ func (c *Converter) Convert(r Row) Record {
 			times[i] = past
 			continue
 		}
+		if c.doubt = r.Cells[i].StruckDoubt(); r.Cells[i].Corrected {
+			bare := *f
+			bare.scale, bare.header, f = 0, "", &bare
+		}
 		v, err := c.cell(f, r.Cells[i])
-		switch {
-		case err != nil:
+		if err != nil {
 			c.fail(&out, r, i, err)
-		case v != nil:
-			out.Values[f.Key] = v
+			continue
+		}
+		if c.doubt != nil {
+			out.Doubts = append(out.Doubts, c.place(c.doubt, r, i))
+		}
+		if v != nil {
 			c.readWord(&out, f, r.Cells[i].Text)
+		}
+		if v != nil && v != "" { // A word may stand for nothing but the values of other fields.
+			out.Values[f.Key] = v
 		}
 	}
 	c.complete(&out, r, times)
@@ -206,11 +222,23 @@ func (c *Converter) continues(r Row) bool {
 
 // fail adds an error with its place.
 func (c *Converter) fail(out *Record, r Row, column int, err *CellError) {
+	out.Errors = append(out.Errors, c.place(err, r, column))
+}
+
+func (c *Converter) place(err *CellError, r Row, column int) *CellError {
 	err.Sheet, err.Row, err.Column, err.Header = r.Sheet, r.Number, column+1, c.table.Header[column]
 	if err.Value == "" {
 		err.Value = shorten(r.Cells[column].Text)
 	}
-	out.Errors = append(out.Errors, err)
+	return err
+}
+
+// StruckDoubt says that struck text is left out, or is nil for a cell without any.
+func (c Cell) StruckDoubt() *CellError {
+	if c.Struck == "" {
+		return nil
+	}
+	return wrong("struck", "带删除线的内容不导入", "What is struck through is left out.")
 }
 
 // bareTime reads a time of day without its day.
@@ -267,6 +295,10 @@ func dayOf(v any) (time.Time, bool) {
 
 // word finds what a text stands for where it is no name of one code.
 func (c *Converter) word(f *Field, s string) (Word, bool) {
+	if len(c.words[f.Key]) == 0 {
+		return Word{}, false
+	}
+	s = cmp.Or(c.Answers[f.Key][trim(fold(s))], s)
 	w, ok := c.words[f.Key][plainCode(s)]
 	return w, ok && len(c.names[f.Key][plainCode(s)]) != 1
 }
@@ -294,15 +326,18 @@ func (c *Converter) cell(f *Field, cell Cell) (any, *CellError) {
 		err := *cell.Err
 		return nil, &err
 	}
-	s := unwrapped(trim(cell.Text))
+	s := Unwrapped(trim(cell.Text))
 	switch {
-	case cell.withUnit != "" && f.isFigure():
-		s = cell.withUnit
+	case cell.Merged && f.Type == TypeMoney:
+		c.doubt = wrong("merged_amount", "这个金额是几行合并的，只记在第一行", "The amount is merged over several rows, and counts in the first alone.")
+		return nil, nil
+	case cell.figure != "" && f.isFigure():
+		if s = f.figureOf(cell); cell.unit == "" {
+			c.doubt = wrong("scaled", "单元格格式显示的数与实际存的数不同，请核对", "The cell's format displays another number than it holds. Check it.")
+		}
 	case cell.Kind == Number && (f.UnitIn != "" || f.Helper || f.Fold): // The display would round a measured value.
 	case cell.Shown != "" && f.isText():
 		s = cell.Shown
-	case cell.withUnit != "" && f.isText():
-		s = cell.withUnit
 	}
 	if f.Linked && cell.Link != "" {
 		s = cell.Link
@@ -320,13 +355,21 @@ func (c *Converter) cell(f *Field, cell Cell) (any, *CellError) {
 	if err := c.table.spoilt(f, cell, s); err != nil {
 		return nil, err
 	}
-	v, err := c.value(f, s, cell.Kind)
+	v, err := c.value(f, s, cell)
 	if err != nil && !f.isText() {
 		if bare := f.unlabelled(s); bare != s {
-			return c.value(f, bare, cell.Kind)
+			return c.value(f, bare, cell)
 		}
 	}
 	return v, err
+}
+
+// figureOf returns the number of a cell whose format scales it. The displayed figure counts if the format or the heading names a unit.
+func (f *Field) figureOf(c Cell) string {
+	if c.unit != "" || f != nil && f.scale > 0 {
+		return c.figure + c.unit
+	}
+	return c.Text
 }
 
 // isFigure: such a field holds a number that a unit may change.
@@ -350,12 +393,12 @@ func (f *Field) means(s string, words []string) bool {
 // isDash knows how people write "nothing here".
 func isDash(s string) bool { return strings.Trim(s, "-—–/") == "" }
 
-func (c *Converter) value(f *Field, s string, kind Kind) (any, *CellError) {
+func (c *Converter) value(f *Field, s string, cell Cell) (any, *CellError) {
 	switch f.Type {
 	case TypeText:
 		return f.text(s)
 	case TypeDate, TypeDateTime:
-		return c.date(f, s, kind)
+		return c.date(f, s, cell)
 	case TypeInt:
 		return f.integer(c.inOwnTime(f, s))
 	case TypeMoney:
@@ -403,71 +446,6 @@ func (f *Field) text(s string) (any, *CellError) {
 			fmt.Sprintf("%s has %d characters, at most %d are allowed. Shorten it.", f.Title.EN, n, limit))
 	}
 	return s, nil
-}
-
-func (c *Converter) date(f *Field, s string, kind Kind) (any, *CellError) {
-	m, why := c.table.moment(s, kind, c.rowYear)
-	if why != "" && cutTime.MatchString(s) {
-		return nil, hourLost(f.Title, s)
-	}
-	if why != "" {
-		return nil, f.noDate(why, kind)
-	}
-	day := m.t.Format(dayForm)
-	if err := c.within(f, day); err != nil {
-		return nil, err
-	}
-	if f.Type == TypeDateTime {
-		return m.t.UnixMilli(), nil
-	}
-	return day, nil
-}
-
-// noDate says what a date lacks.
-func (f *Field) noDate(why string, kind Kind) *CellError {
-	switch {
-	case why == dateNoDay && kind == Number:
-		return wrong(why, f.Title.ZH+"没有日：Excel 把 2024.10 这样的日期存成了数字。请把这一列设为“文本”，写成 2024-10-31",
-			f.Title.EN+" has no day: Excel keeps dates such as 2024.10 as numbers. Format the column as Text and write 2024-10-31.")
-	case why == dateOrder:
-		return wrong(why, f.Title.ZH+"的日和月分不清先后，请把年写在最前面，如 2024-01-31",
-			f.Title.EN+" may begin with the day or the month. Write the year first, as in 2024-01-31.")
-	case why == dateNoDay:
-		return wrong(why, f.Title.ZH+"没有写到日，请写成 2024-01-31 的形式", f.Title.EN+" has no day. Write it as 2024-01-31.")
-	case why == dateNoYear:
-		return wrong(
-			why,
-			f.Title.ZH+"没有写年份，表题里也没有，请写成 2024-01-31 的形式",
-			f.Title.EN+" has no year, and the title of the table names none. Write it as 2024-01-31.",
-		)
-	case f.Type == TypeDateTime:
-		return wrong(
-			why,
-			f.Title.ZH+"不是能识别的日期和时间，请写成 2024-01-31 14:30 的形式",
-			f.Title.EN+" is not a known form of date and time. Write it as 2024-01-31 14:30.",
-		)
-	}
-	return wrong(why, f.Title.ZH+"不是能识别的日期，请写成 2024-01-31 的形式（年份写四位）",
-		f.Title.EN+" is not a known form of date. Write it as 2024-01-31, the year in four digits.")
-}
-
-// Earliest days: the first of the People's Republic for matters, and for
-// dates of birth a bound that keeps out the 1900 of empty Excel cells.
-const (
-	earliestDay = "1949-10-01"
-	oldestDay   = "1901-01-01"
-)
-
-func (c *Converter) within(f *Field, day string) *CellError {
-	switch {
-	case !f.Old && day < earliestDay:
-		return wrong("too_early", f.Title.ZH+"早于 1949 年，请核对年份", f.Title.EN+" is before 1949. Check the year.")
-	case day < oldestDay:
-		return wrong("too_early", f.Title.ZH+"早于 1901 年，请核对年份", f.Title.EN+" is before 1901. Check the year.")
-	case !f.Future && day > c.latest:
-		return wrong("in_future", f.Title.ZH+"在将来，请核对日期", f.Title.EN+" is in the future. Check the date.")
-	}
-	return nil
 }
 
 // grouped is a number with thousands separators in the right places.
@@ -620,11 +598,11 @@ func plainCode(s string) string { return strings.ToLower(strings.Join(strings.Fi
 func unclear(word, code, zh, en string) *CellError { return cellError(0, 0, word, code, zh, en) }
 
 func (c *Converter) code(f *Field, s string) (any, *CellError) {
-	if answer := c.Answers[f.Key][s]; answer != "" {
-		return answer, nil
-	}
 	if w, ok := c.word(f, s); ok {
 		return w.Code, nil
+	}
+	if answer := c.Answers[f.Key][s]; answer != "" {
+		return answer, nil
 	}
 	found := c.names[f.Key][plainCode(s)]
 	switch len(found) {
@@ -672,9 +650,10 @@ func (c *Converter) org(f *Field, s string) (any, *CellError) {
 	if answer := c.Answers[f.Key][s]; answer != "" {
 		return answer, nil
 	}
-	var found []string
-	if c.orgs != nil {
+	found, known := c.found[s]
+	if !known && c.orgs != nil {
 		found = c.orgs(s)
+		c.found[s] = found
 	}
 	switch len(found) {
 	case 1:

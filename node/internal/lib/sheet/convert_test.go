@@ -3,8 +3,6 @@ package sheet
 import (
 	"errors"
 	"fmt"
-	"math"
-	"reflect"
 	"slices"
 	"strings"
 	"testing"
@@ -226,7 +224,7 @@ func TestFormatIsInverseOfConvert(t *testing.T) {
 	any64 := rapid.Int64Range(-99999999999999, 99999999999999)
 	day := rapid.Custom(func(t *rapid.T) time.Time {
 		return time.UnixMilli(rapid.Int64Range(-638_000_000_000, today.UnixMilli()).Draw(t, "ms")).In(local)
-	})
+	}).Filter(func(at time.Time) bool { return !epoch.MatchString(at.Format(momentForm)) }) // That is a database's empty date.
 	codes := rapid.SampledFrom(kinds)
 	rapid.Check(t, func(rt *rapid.T) {
 		for _, c := range []struct {
@@ -331,39 +329,6 @@ func TestFieldOfKinds(t *testing.T) {
 	}
 	if s := p.Formatter()(Point{120_439_700, -1_000_000}); s != "120.4397,-1" {
 		t.Error(s)
-	}
-}
-
-// Serial numbers against the calendar, day by day over a century.
-func TestSerialDays(t *testing.T) {
-	day := time.Date(1900, 3, 1, 0, 0, 0, 0, local)
-	for n := 61; n < 61+365*150; n++ {
-		got, ok := fromSerial(float64(n), false)
-		if !ok || !got.Equal(day) {
-			t.Fatalf("serial %d is %v, want %v", n, got, day)
-		}
-		day = day.AddDate(0, 0, 1)
-	}
-	for _, bad := range []float64{-1, 0, 1, 60, 2958466, math.NaN()} {
-		if got, ok := fromSerial(bad, false); ok {
-			t.Errorf("serial %v is %v", bad, got)
-		}
-	}
-}
-
-func TestNumberFormats(t *testing.T) {
-	for code, want := range map[string]format{
-		"General": {kind: Number}, "0.00": {kind: Number, places: 2}, "@": {kind: Number}, "0000": {kind: Number, zeros: 4},
-		"yyyy/m/d": {kind: Date}, `[$-F800]dddd\,\ mmmm\ dd`: {kind: Date},
-		"h:mm AM/PM": {kind: Clock}, "[h]:mm": {kind: Clock}, "[Red]0.0": {kind: Number}, `0"号"`: {kind: Number, behind: "号"},
-		`"枫调字〔2024〕"000"号"`: {kind: Number, before: "枫调字〔2024〕", behind: "号", zeros: 3}, "mm:ss": {kind: Clock},
-		"yyyy-mm-dd hh:mm;@": {kind: Moment},
-		`"unclosed`:          {kind: Number}, `0\d`: {kind: Number, behind: "d"}, "mmm-yy": {kind: Date, short: true},
-		`m"月"d"日"`: {kind: Date, short: true},
-	} {
-		if got := parseFormat(code); !reflect.DeepEqual(got, want) {
-			t.Errorf("%s: got %+v, want %+v", code, got, want)
-		}
 	}
 }
 

@@ -105,40 +105,70 @@ func trimPadding(text string, comma rune) string {
 	return regexp.MustCompile(quotedField+`(?:`+blanks+`)?`).ReplaceAllString(text, "$1")
 }
 
+// mostOpenQuotes bounds the lines with stray quotes. The reader runs on from each to the end of the file.
+const mostOpenQuotes = 100
+
 // rows numbers the rows as Excel does: an empty line is a row, and a line break inside a cell begins none.
 func (s *csvSource) rows(yield func(Row) bool) error {
-	input := &separatorLimit{r: strings.NewReader(s.text), comma: []byte(string(s.comma))}
-	reader := csv.NewReader(input)
-	reader.Comma, reader.FieldsPerRecord, reader.ReuseRecord = s.comma, -1, true
-	reader.LazyQuotes = true // People type quotes in cells that are not quoted.
+	text, openQuotes, above := s.text, 0, 0
+	reader, input := s.reader(text)
 	for row := 1; ; row++ {
 		input.seen = 0
-		start := reader.InputOffset()
+		start := int(reader.InputOffset())
 		fields, err := reader.Read()
 		if errors.Is(err, io.EOF) {
 			return nil
 		}
-		lines := s.text[start:reader.InputOffset()]
+		lines := text[start:reader.InputOffset()]
 		record := strings.TrimLeft(lines, "\n")
-		row += len(lines) - len(record)
+		r := Row{Number: row + len(lines) - len(record)}
+		row = r.Number
 		switch {
 		case s.damaged && strings.ContainsRune(record, utf8.RuneError):
 			return errEncoding(row)
 		case errors.Is(err, errSeparatorLimit) && len(fields) > s.limits.Columns:
 			return tooManyColumns(row, s.limits.Columns)
 		case errors.Is(err, errSeparatorLimit), !quotesMatch(record, fields, s.comma):
-			return errOpenQuote(row)
+			if openQuotes++; openQuotes > mostOpenQuotes {
+				return errOpenQuote(row)
+			}
+			record, text, _ = strings.Cut(strings.TrimLeft(text[start:], "\n"), "\n")
+			reader, input = s.reader(text)
+			if fields = s.splitUnquoted(record); strings.Count(record, `"`)%2 == 1 {
+				r.Doubt = wrong(OpenQuote, "这一行的双引号没有配对，请核对各列", "A double quote of this row is not closed. Check its columns.")
+			}
 		case err != nil:
 			return err
+		case len(fields) < above && !strings.HasSuffix(record, "\n"):
+			r.Doubt = wrong(CutOff, "文件可能在这一行断了，请核对", "The file may break off in this row. Check it.")
 		}
-		cells, err := s.cells(row, fields)
-		if err != nil {
+		above = len(fields)
+		if r.Cells, err = s.cells(row, fields); err != nil {
 			return err
 		}
-		if !blank(cells) && !yield(Row{Number: row, Cells: cells}) {
+		if r.fields = len(fields); !blank(r.Cells) && !yield(r) {
 			return nil
 		}
 	}
+}
+
+func (s *csvSource) reader(text string) (*csv.Reader, *separatorLimit) {
+	input := &separatorLimit{r: strings.NewReader(text), comma: []byte(string(s.comma))}
+	reader := csv.NewReader(input)
+	reader.Comma, reader.FieldsPerRecord, reader.ReuseRecord = s.comma, -1, true
+	reader.LazyQuotes = true // People type quotes in cells that are not quoted.
+	return reader, input
+}
+
+// splitUnquoted splits a line of a program that does not double its quotes: "好再来"饭店.
+func (s *csvSource) splitUnquoted(line string) []string {
+	fields := strings.SplitN(line, string(s.comma), s.limits.Columns+1)
+	for i, field := range fields {
+		if len(field) > 1 && field[0] == '"' && field[len(field)-1] == '"' {
+			fields[i] = field[1 : len(field)-1]
+		}
+	}
+	return fields
 }
 
 // quotesMatch reports whether each quoted field of a record was closed properly.
@@ -194,7 +224,7 @@ func (l *separatorLimit) Read(p []byte) (int, error) {
 // cutTail drops empty cells at the end, so that a row is as wide as its
 // content.
 func cutTail(cells []Cell) []Cell {
-	for len(cells) > 0 && cells[len(cells)-1].Text == "" && cells[len(cells)-1].Err == nil {
+	for len(cells) > 0 && cells[len(cells)-1] == (Cell{}) {
 		cells = cells[:len(cells)-1]
 	}
 	return slices.Clip(cells)

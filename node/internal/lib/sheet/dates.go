@@ -1,7 +1,6 @@
 package sheet
 
 import (
-	"math"
 	"regexp"
 	"strconv"
 	"strings"
@@ -18,26 +17,6 @@ const (
 
 // local is the one zone that the country uses.
 var local = time.FixedZone("UTC+8", 8*3600)
-
-// Serial numbers of Excel. Before 61 the 1900 system counts a 29 February
-// that never was; such cells are empty or misread figures, not dates.
-const (
-	firstSerial = 61
-	lastSerial  = 2958465 // 9999-12-31
-)
-
-// fromSerial turns a serial number of Excel into local time, to the second.
-func fromSerial(x float64, date1904 bool) (time.Time, bool) {
-	epoch, first := time.Date(1899, 12, 30, 0, 0, 0, 0, local), float64(firstSerial)
-	if date1904 {
-		epoch, first = time.Date(1904, 1, 1, 0, 0, 0, 0, local), 0
-	}
-	if !(x >= first && x <= lastSerial) {
-		return time.Time{}, false
-	}
-	days, part := math.Modf(x)
-	return epoch.AddDate(0, 0, int(days)).Add(time.Duration(math.Round(part*86400)) * time.Second), true
-}
 
 func badSerial(row, column int, value string) *CellError {
 	return cellError(row, column, value, "bad_serial",
@@ -56,7 +35,7 @@ var (
 	yearLast   = regexp.MustCompile(`^\d{1,2}[-/.]\d{1,2}[-/.](19|20)\d{2}\b`)
 	excelMonth = regexp.MustCompile(`(?i)^(\d{1,2})-(` + months + `)$`)
 	weekday    = regexp.MustCompile(`\(?(星期|周|礼拜)[一二三四五六日天]\)?`)
-	halfDay    = regexp.MustCompile(`(?is)^(凌晨|清晨|早上|早晨|上午|中午|下午|傍晚|晚上|夜里|am|pm)?(.*?)(am|pm)?$`)
+	halfDay    = regexp.MustCompile(`(?is)^(凌晨|清晨|早上|早晨|上午|中午|下午|傍晚|晚上?|夜[里间]|[深半午]夜|am|pm)?(.*?)(am|pm)?$`)
 	timeForm   = regexp.MustCompile(`^(\d{1,2})(?::|时|点)(?:(\d{1,2})(?::(\d{1,2})(?:[.,](\d{1,9}))?|分(?:(\d{1,2})秒)?)?|(半|整))?$`)
 )
 
@@ -146,7 +125,11 @@ func parseClock(s string) (time.Duration, bool) {
 // in24 applies the half of the day that stands beside an hour.
 func in24(hour int, half string) int {
 	switch strings.ToLower(half) {
-	case "下午", "傍晚", "晚上", "夜里", "pm":
+	case "晚上", "晚", "夜里", "夜间", "深夜", "半夜", "午夜": // 晚上12点 ends its day, and 夜里1点 is early.
+		if hour > 4 && hour <= 12 {
+			return hour + 12
+		}
+	case "下午", "傍晚", "pm":
 		if hour < 12 {
 			return hour + 12
 		}

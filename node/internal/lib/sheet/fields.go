@@ -38,7 +38,9 @@ type Field struct {
 	Key      string
 	Title    domain.Text
 	Synonyms []string // what such columns are called elsewhere
+	Hints    []string // what programmers call them; these are only proposed
 	Required bool
+	Several  bool // columns may hold it
 	Type     Type
 	Min, Max int64         // of int and money; Max of text in characters; 0 is no bound
 	Codes    []domain.Code // of code and codes
@@ -134,9 +136,9 @@ func (m Mapping) Check(header []string, fields []Field) error {
 			"The mapping has another number of columns than the table. Set it again.",
 		)
 	}
-	titles, used := map[string]domain.Text{}, map[string]int{}
+	titles, used, several := map[string]domain.Text{}, map[string]int{}, map[string]bool{}
 	for _, f := range fields {
-		titles[f.Key] = f.Title
+		titles[f.Key], several[f.Key] = f.Title, f.Several
 	}
 	for i, key := range m {
 		if key == "" {
@@ -146,7 +148,7 @@ func (m Mapping) Check(header []string, fields []Field) error {
 		if !known {
 			return mappingError("unknown_field", i+1, key, "没有字段“"+key+"”，请重新选择", "There is no field "+key+". Choose another.")
 		}
-		if used[key] > 0 {
+		if used[key] > 0 && !several[key] {
 			return mappingError(
 				"field_twice",
 				i+1,

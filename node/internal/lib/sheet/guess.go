@@ -1,6 +1,8 @@
 package sheet
 
 import (
+	"fmt"
+	"math"
 	"regexp"
 	"slices"
 	"strings"
@@ -80,13 +82,69 @@ type guesser struct {
 
 // Guess maps columns to fields by their names where these leave no doubt.
 // No field is used twice.
-func Guess(header []string, fields []Field) Mapping {
+func Guess(header []string, fields []Field) Mapping { return GuessRest(header, fields, nil) }
+
+// GuessRest is Guess for a table of whose columns some were named before, by ColumnNames. The field "" leaves a column out.
+func GuessRest(header []string, fields []Field, named map[string]string) Mapping {
 	g := guesser{header: header, fields: fields, m: make(Mapping, len(header)), used: map[string]bool{}, closed: map[int]bool{}}
+	said := map[int]bool{}
+	for i, name := range ColumnNames(header) {
+		key, given := named[name]
+		if f := g.field(key); f != nil && (f.Several || !g.used[key]) || given && key == "" {
+			g.take(i, f)
+			g.closed[i], said[i] = true, true
+		}
+	}
 	g.each(func(i int, h string) *Field { return g.named(h) })
+	g.preferExact()
 	g.owners()
 	g.each(func(i int, h string) *Field { return g.named(lastName(h)) })
-	g.doubt()
+	g.doubt(said)
+	g.pairTimes()
 	return g.m
+}
+
+// ColumnNames gives every column a name of its own, also one without a heading or with a repeated one.
+func ColumnNames(header []string) []string {
+	names := make([]string, len(header))
+	for i, heading := range header {
+		if names[i] = strings.TrimSpace(heading); names[i] == "" || slices.Contains(names[:i], names[i]) {
+			names[i] = strings.TrimSpace(fmt.Sprintf("%s 第%d列", names[i], i+1))
+		}
+	}
+	return names
+}
+
+// preferExact gives a field to the column that has an earlier one of its names: 工单编号 goes before 编号.
+func (g *guesser) preferExact() {
+	for i := range g.m {
+		f := g.field(g.m[i])
+		if f == nil || g.closed[i] || f.Owner != nil {
+			continue
+		}
+		best, names := i, f.wholeNames()
+		rank := func(column int) int {
+			return slices.IndexFunc(names, func(n string) bool { return slices.Contains(spellings(g.header[column]), plainName(n)) })
+		}
+		for other := range g.header {
+			if g.m[other] == "" && !g.closed[other] && rank(other) >= 0 && rank(other) < rank(best) {
+				best = other
+			}
+		}
+		g.m[i], g.m[best] = "", f.Key
+	}
+}
+
+var dayOrTime = strings.NewReplacer("日期", "时间", "时间", "日期")
+
+// pairTimes gives 受理日期 beside 受理时间 the same field, if that takes several columns.
+func (g *guesser) pairTimes() {
+	for i, key := range slices.Clone(g.m) {
+		other := slices.Index(g.header, dayOrTime.Replace(g.header[i]))
+		if f := g.field(key); f != nil && f.Several && other >= 0 && g.m[other] == "" && !g.closed[other] {
+			g.m[other] = key
+		}
+	}
 }
 
 // somebody is a heading for a person that the list has no field for.
@@ -97,10 +155,13 @@ var (
 
 // doubt gives back a telephone that stands behind such a person: it is theirs
 // and not the unit's.
-func (g *guesser) doubt() {
+func (g *guesser) doubt(said map[int]bool) {
 	for i, h := range g.header {
 		f := g.field(g.m[i])
-		if f != nil && f.Owner == nil && i > 0 && g.m[i-1] == "" && telephone.MatchString(plainName(h)) &&
+		if said[i] {
+			continue
+		}
+		if f != nil && f.Owner == nil && !f.Whole && i > 0 && g.m[i-1] == "" && telephone.MatchString(plainName(h)) &&
 			somebody.MatchString(plainName(g.header[i-1])) {
 			g.m[i] = ""
 		}
@@ -145,6 +206,9 @@ func (g *guesser) owners() {
 		upper, lower, merged := strings.Cut(h, "/")
 		if f := g.field(g.m[i]); f != nil {
 			at = f.Owner
+			continue
+		}
+		if g.closed[i] {
 			continue
 		}
 		if owner := g.owner(upper); merged && owner != nil {
@@ -232,6 +296,9 @@ func Propose(header []string, fields []Field, m Mapping) Mapping {
 			if used[f.Key] || f.Helper || f.Type == TypePoint && used[f.Key+lngKey] ||
 				f.Owner != nil && !slices.ContainsFunc(f.Owner.Names, func(n string) bool { return strings.Contains(h, n) }) {
 				continue
+			}
+			if member := plainName(h[strings.LastIndexByte(h, '.')+1:]); slices.Contains(f.Hints, member) {
+				best, out[i] = math.MaxInt, f.Key
 			}
 			for _, name := range f.wholeNames() {
 				if score := containsName(h, name); score > best && !f.lessThanItsName(h, name) {

@@ -106,7 +106,7 @@ func drawRegister(t *rapid.T) [][]any {
 		},
 	)
 	long := rapid.Map(rapid.SliceOfN(word, 1, 4), func(w []string) string { return "记" + strings.Join(w, "") + "。" })
-	day := rapid.Map(rapid.IntRange(0, 20_000), func(n int) time.Time { return time.Date(1970, 1, 1+n, 0, 0, 0, 0, local) })
+	day := rapid.Map(rapid.IntRange(0, 20_000), func(n int) time.Time { return time.Date(1970, 1, 2+n, 0, 0, 0, 0, local) })
 	columns := []*rapid.Generator[any]{
 		rapid.Map(rapid.IntRange(1, 99999), func(n int) any { return fmt.Sprintf("枫调〔2024〕%05d号", n) }),
 		rapid.SampledFrom([]any{"枫源村", "洄村", "天竺社区"}),

@@ -3,7 +3,9 @@ package sheet
 import (
 	"archive/zip"
 	"bytes"
+	"cmp"
 	"errors"
+	"fmt"
 	"io"
 	"strconv"
 	"strings"
@@ -66,13 +68,30 @@ func TestBlanksBehindQuotes(t *testing.T) {
 	equal(t, texts(t, mustRead(t, []byte(file), Options{})), [][]string{{"姓名", "电话", "备注"}, {"张三", "", `说"好" ,走了`}})
 }
 
+func TestAStrayQuoteSpoilsOnlyItsOwnRow(t *testing.T) {
+	t.Parallel()
+	for file, want := range map[string]string{
+		"a,\"b\nc,\"d\"\n":     `2 [a "b] open_quote; 3 [c d] ; `,
+		"\"张\"三,\"x\"\n\n李四,y": `2 ["张"三 x] ; 4 [李四 y] ; `,
+	} {
+		got := ""
+		for r, err := range mustRead(t, []byte("姓名,备注\n"+file), Options{}).Rows() {
+			if err != nil {
+				t.Fatal(err)
+			}
+			got += fmt.Sprintf("%d %v %s; ", r.Number, cellTexts(r), cmp.Or(r.Doubt, &CellError{}).Code)
+		}
+		if got != want {
+			t.Errorf("%q is read as %s", file, got)
+		}
+	}
+}
+
 // Empty lines count as rows, and line breaks inside a cell do not.
 func TestCSVRefusalsNameTheRow(t *testing.T) {
 	before := string(encoded(t, simplifiedchinese.GBK, "姓名,备注\r\n\r\n张三,\"两行\r\n文字\"\r\n\r\n"))
 	for name, c := range map[string]struct{ last, code string }{
 		"undecodable":             {"a,\xff\n", "bad_encoding"},
-		"closed by the next row":  {"a,\"b\nc,\"d\"\n", "open_quote"},
-		"open in a long file":     {"a,\"b\n" + strings.Repeat("c,d\n", 2*maxSeparators), "open_quote"},
 		"nothing but separators":  {strings.Repeat(",", 4*maxSeparators), "too_many_columns"},
 		"wide over several lines": {strings.Repeat("\"\n\",,,,", maxSeparators), "too_many_columns"},
 	} {
@@ -135,8 +154,7 @@ func TestRefusedFiles(t *testing.T) {
 		{"bad_encoding", append([]byte(list), 0xff), Options{}},
 		{"bad_encoding", append(encoded(t, simplifiedchinese.GBK, list), 0xff, 0xff), Options{}},
 		{"bad_encoding", append([]byte("\ufeff"), encoded(t, simplifiedchinese.GBK, list)...), Options{}},
-		{"open_quote", []byte("姓名,备注\n张三,\"没有结束\n李四,\n"), Options{}},
-		{"open_quote", []byte("姓名,备注\n\"张\"三,\n"), Options{}},
+		{"open_quote", []byte("姓名,备注\n" + strings.Repeat("张三,\"没有结束\n", mostOpenQuotes+1)), Options{}},
 		{"too_many_rows", []byte(list), Options{Limits: Limits{Rows: 1}}},
 		{"too_many_columns", []byte(list), Options{Limits: Limits{Columns: 2}}},
 		{"file_too_large", []byte(list), Options{Limits: Limits{Bytes: 10}}},

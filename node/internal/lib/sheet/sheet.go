@@ -5,9 +5,11 @@
 package sheet
 
 import (
+	"cmp"
 	"io"
 	"slices"
 	"strings"
+	"time"
 	"unicode"
 
 	"github.com/fengqiao/fengqiao/node/domain"
@@ -56,6 +58,8 @@ type Options struct {
 	Limits    Limits
 	// SkipHidden leaves out the rows that a workbook hides or filters away.
 	SkipHidden bool
+	// Only, unless nil, picks the rows below the header that the table has at all.
+	Only func(sheet string, row int) bool
 }
 
 // Format of a file.
@@ -81,15 +85,27 @@ const (
 // Cell is one value as a person sees it in the table.
 type Cell struct {
 	Text   string
-	Shown  string // as its number format shows a number, where that says more: 枫调字012号
+	Shown  string // as its number format displays it, where that differs: 枫调字012号
+	Struck string // what is struck through, and is no part of Text
 	Link   string // file that a click on it opens
 	Kind   Kind
 	Style  Style      // of a number on its way into a workbook
 	Merged bool       // repeated from the top of a merged range
-	Short  bool       // a date without year or day, which Excel makes of numbers such as 3-2
 	Err    *CellError // the value cannot be trusted
+	// Corrected: a person typed it in place of the file's value, so no unit of the heading applies.
+	Corrected bool
 
-	withUnit string // the exact number with the unit that its format shows: 2.85万
+	figure, unit  string // the number as its format scales it, unrounded, and the unit that it shows: 2.85 and 万
+	noYear, noDay bool   // that the format of a date hides; Excel makes such dates of numbers like 3-2
+	ditto         bool   // it says "as above"
+}
+
+// Display returns what the spreadsheet displays in the cell, without what is struck through.
+func (c Cell) Display() string {
+	if c.ditto {
+		return dittos[0]
+	}
+	return cmp.Or(c.Shown, c.Text)
 }
 
 // Style is how a workbook shows a number. The text of the cell is its exact
@@ -111,6 +127,11 @@ type Row struct {
 	Cells  []Cell
 	Sheet  string // of a table that was read from several
 	Hidden bool   // in the workbook, as a filter leaves it
+	Aside  Aside  // why it is no record
+	// Doubt says that the row of a CSV file does not fit the header, and how it was read.
+	Doubt *CellError
+
+	fields int // of a CSV file, with the empty ones at its end
 }
 
 // Table is a checked file whose rows can be read, repeatedly.
@@ -125,10 +146,12 @@ type Table struct {
 	Pictures int      // in cells, as WPS puts them; AllPictures has them
 	Above    []string // what stands over the header: title, unit, period
 	Unread   []string // sheets that hold something else
+	Unseen   []string // hidden sheets
 
 	headerEnd  int      // last row of the header block
 	headerSums []uint64 // of its rows, to know them again
 	skipHidden bool
+	only       func(sheet string, row int) bool
 	date1904   bool
 	merges     []merge
 	src        source
@@ -193,8 +216,34 @@ func (t *Table) fit(cells []Cell) []Cell {
 	return cells[:len(t.Header)]
 }
 
-// year is the one that title, sheet and file name, or 0.
-func (t *Table) year() int { return yearOf(append(slices.Clone(t.Above), t.Sheet, t.file)...) }
+// year is the one that title, sheet and file name, or 0. The day on which the table was made does not count.
+func (t *Table) year() int {
+	return yearOf(madeOn.ReplaceAllString(fold(strings.Join(append(slices.Clone(t.Above), t.Sheet, t.file), "\n")), ""))
+}
+
+// made returns the day on which the table says that it was made, or zero.
+func (t *Table) made() time.Time {
+	m := madeOn.FindStringSubmatch(fold(strings.Join(t.Above, "\n")))
+	if m == nil {
+		return time.Time{}
+	}
+	day, why := parseMoment(m[3], 0)
+	if why == dateNoDay { // The last day of that month.
+		day, why = parseMoment(strings.TrimSuffix(m[3], "月")+"月1日", 0)
+		day.t = day.t.AddDate(0, 1, -1)
+	}
+	if why != "" {
+		return time.Time{}
+	}
+	return day.t
+}
+
+func (t *Table) madeIn() int {
+	if made := t.made(); !made.IsZero() {
+		return made.Year()
+	}
+	return 0
+}
 
 // Lines are what stands over the header, with the year that only the names of
 // sheet and file tell, and the coordinate system: what another file needs to mean the same.
@@ -211,7 +260,7 @@ func (t *Table) Lines() []string {
 
 // blank says that no cell of a row shows anything.
 func blank(cells []Cell) bool {
-	return !slices.ContainsFunc(cells, func(c Cell) bool { return c.Err != nil || !isBlank(c.Text) })
+	return !slices.ContainsFunc(cells, func(c Cell) bool { return c.Err != nil || !isBlank(c.Text) || c.Struck != "" })
 }
 
 func isBlank(s string) bool { return trim(s) == "" }
@@ -251,7 +300,10 @@ func (t *Table) survey(o Options, known headings) error {
 	if err := t.findHeader(head, o.Header, width, known); err != nil {
 		return err
 	}
-	t.skipHidden, t.list = o.SkipHidden, len(known) > 0
+	t.skipHidden, t.only, t.list = o.SkipHidden, o.Only, len(known) > 0
+	if all, err = t.mendLines(all); err != nil {
+		return err
+	}
 	t.count(all)
 	if t.RowCount > o.Limits.Rows {
 		return tooManyRows(o.Limits.Rows)
@@ -262,7 +314,7 @@ func (t *Table) survey(o Options, known headings) error {
 // count says how many records there are.
 func (t *Table) count(all []shape) {
 	for _, s := range all {
-		if s.number <= t.headerEnd || t.void(s) {
+		if !t.has(s) {
 			continue
 		}
 		if s.hidden {

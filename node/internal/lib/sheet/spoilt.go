@@ -32,11 +32,11 @@ const unmended = "待改正："
 // Marked is a cell of the table as it is written to be mended by hand.
 func (t *Table) Marked(f *Field, c Cell) Cell {
 	out := Cell{Text: c.Text, Kind: c.Kind, Merged: c.Merged}
-	if c.Shown != "" && c.Kind != Number {
+	if c.noYear || c.noDay {
 		out.Text = c.Shown
 	}
-	if c.withUnit != "" && (f == nil || f.isFigure()) {
-		out.Text, out.Kind = c.withUnit, Text
+	if c.figure != "" && (f == nil || f.isFigure()) {
+		out.Text, out.Kind = f.figureOf(c), Text
 	}
 	if f != nil && f.Linked && c.Link != "" {
 		out.Text, out.Kind = c.Link, Text
@@ -53,7 +53,7 @@ const DamagedCharacter = "damaged_character"
 
 // spoilt says what a program has made of a value.
 func (t *Table) spoilt(f *Field, cell Cell, s string) *CellError {
-	csv := t.Format == CSV // a workbook says itself what a cell is
+	csv := t.Format == CSV && !cell.Corrected // a workbook says itself what a cell is
 	switch {
 	case strings.HasPrefix(s, unmended):
 		return wrong(
@@ -70,7 +70,7 @@ func (t *Table) spoilt(f *Field, cell Cell, s string) *CellError {
 	case narrow.MatchString(s):
 		return wrong("too_narrow", f.Title.ZH+"只剩下“###”：保存时这一列太窄。请在 Excel 中把列拉宽后重新保存",
 			f.Title.EN+" is only ###: its column was too narrow. Widen it in Excel and save again.")
-	case f.isText() && (cell.Short || csv && shortDate.MatchString(s)):
+	case f.isText() && (cell.Kind == Date && (cell.noYear || cell.noDay) || csv && shortDate.MatchString(s)):
 		return wrong(
 			"became_date",
 			f.Title.ZH+"显示为“"+cmp.Or(cell.Shown, s)+"”：原来写的如果是 3-2 这样的门牌号或编号，Excel 已把它改成日期。请把这一列设为“文本”再重新填写；确是日期的请写上年份",

@@ -6,6 +6,8 @@ import (
 	"strconv"
 	"strings"
 	"time"
+
+	"github.com/fengqiao/fengqiao/node/internal/lib/cellformat"
 )
 
 // Time is a date or a moment that was read from a cell or from a value of a request.
@@ -25,7 +27,7 @@ func (t *Table) TimeOf(c Cell) (Time, bool) {
 	if c.Err != nil {
 		return Time{}, false
 	}
-	m, why := t.moment(trim(fold(c.Text)), c.Kind, t.year())
+	m, why := t.moment(trim(fold(c.Text)), c.Kind, cmp.Or(t.year(), t.madeIn()))
 	return Time{At: m.t, Clock: m.clock}, why == ""
 }
 
@@ -62,8 +64,8 @@ var englishLayouts = []string{time.UnixDate, time.RFC1123Z, time.RFC1123, "Mon J
 func (t *Table) moment(s string, kind Kind, year int) (moment, string) {
 	if serialForm.MatchString(s) && (kind == Number || kind == Text && !typedYear.MatchString(s)) {
 		x, err := strconv.ParseFloat(s, 64)
-		if at, ok := fromSerial(x, t.date1904); ok && err == nil {
-			return moment{t: at, clock: x != float64(int(x))}, ""
+		if at, ok := cellformat.FromSerial(x, t.date1904); ok && err == nil {
+			return moment{t: at.Add(-8 * time.Hour).In(local), clock: x != float64(int(x))}, ""
 		}
 	}
 	if m := packedForm.FindStringSubmatch(s); m != nil {

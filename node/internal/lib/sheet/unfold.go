@@ -14,6 +14,7 @@ func (t *Table) Unfold(columns []int, name, value string) *Table {
 		Hidden:   t.Hidden,
 		Above:    t.Above,
 		Unread:   t.Unread,
+		Unseen:   t.Unseen,
 		file:     t.file,
 		date1904: t.date1904,
 		list:     true,

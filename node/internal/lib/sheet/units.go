@@ -184,7 +184,10 @@ func (c *Converter) measure(out *Record, r Row) {
 			continue // Whoever takes the value says what is wrong with it.
 		}
 		own, _ := out.Values[f.UnitIn].(string)
-		from := cmp.Or(m[2], headingUnit(f.header), c.lineUnit)
+		from := m[2]
+		if !r.Cells[i].Corrected {
+			from = cmp.Or(from, headingUnit(f.header), c.lineUnit)
+		}
 		if own == "" && c.StoredUnit != nil {
 			own = c.StoredUnit(out.Values, f.UnitIn)
 		}

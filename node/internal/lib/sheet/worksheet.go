@@ -3,10 +3,12 @@ package sheet
 import (
 	"archive/zip"
 	"errors"
-	"fmt"
 	"math"
 	"strconv"
 	"strings"
+	"time"
+
+	"github.com/fengqiao/fengqiao/node/internal/lib/cellformat"
 )
 
 const maxMerges = 20000
@@ -133,7 +135,7 @@ func (p *sheetPass) put(x *xmlReader, e element, r *Row, column int) error {
 		cell = Cell{}
 	}
 	switch {
-	case err != nil || cell.Text == "" && cell.Err == nil:
+	case err != nil || cell.Text == "" && cell.Err == nil && cell.Struck == "":
 		return err
 	case column > p.limits.Columns:
 		return tooManyColumns(r.Number, p.limits.Columns)
@@ -150,10 +152,10 @@ func (p *sheetPass) put(x *xmlReader, e element, r *Row, column int) error {
 
 // cell reads one cell by its type (ECMA-376 part 1, 18.18.11).
 func (p *sheetPass) cell(x *xmlReader, e element, row, column int) (Cell, error) {
-	text, inline := cellText{limit: p.limits.Chars}, cellText{limit: p.limits.Chars}
+	text, written := cellText{limit: p.limits.Chars}, cellText{limit: p.limits.Chars}
+	var inline []run
 	formula, valued := false, false
-	written := cellText{limit: p.limits.Chars}
-	err := x.inside(func(child element) error {
+	err := x.inside(func(child element) (err error) {
 		if child.kind != startElement {
 			return nil
 		}
@@ -162,60 +164,73 @@ func (p *sheetPass) cell(x *xmlReader, e element, row, column int) (Cell, error)
 			valued = true
 			return x.plainText(&text)
 		case "is":
-			return x.richText(&inline)
+			inline, err = x.richText(p.limits.Chars + 2)
 		case "f":
 			formula = true
 			return x.plainText(&written)
 		}
-		return nil
+		return err
 	})
 	if err != nil {
 		return Cell{}, err
 	}
-	if formula && !valued {
+	if formula && (!valued || text.units == 0 && e.attr("t") != "str") {
 		return Cell{Err: noResult(row, column)}, nil
 	}
-	if e.attr("t") == "inlineStr" {
-		text = inline // some exporters write the value a second time
-	}
-	cell, err := p.typed(e, text, row, column)
+	cell, err := p.typed(e, text.b.String(), inline, row, column)
 	if m := hyperlink.FindStringSubmatch(written.b.String()); m != nil {
 		cell.Link = fileOf(m[1])
 	}
 	return cell, err
 }
 
-func (p *sheetPass) typed(e element, text cellText, row, column int) (Cell, error) {
-	v := text.b.String()
-	switch e.attr("t") {
-	case "s":
+func (p *sheetPass) typed(e element, v string, runs []run, row, column int) (cell Cell, err error) {
+	book := p.src.book
+	style := book.style(e)
+	switch kind := e.attr("t"); {
+	case kind == "inlineStr": // some exporters write the value a second time
+		return p.text(runs, style, row, column), nil
+	case kind == "str":
+		return p.text([]run{{text: unescape(v)}}, style, row, column), nil
+	case strings.TrimSpace(v) == "":
+		return Cell{}, nil
+	case kind == "s":
 		n, err := strconv.Atoi(v)
-		if v == "" {
-			return Cell{}, nil
-		}
-		if err != nil || n < 0 || n >= len(p.src.book.strings) {
+		if err != nil || n < 0 || n >= len(book.strings) {
 			return Cell{}, errDamaged()
 		}
-		shared := cellText{limit: p.limits.Chars}
-		shared.addString(p.src.book.strings[n])
-		return shared.cell(row, column), nil
-	case "inlineStr":
-		return text.cell(row, column), nil
-	case "str":
-		plain := cellText{limit: p.limits.Chars}
-		plain.addString(unescape(v))
-		return plain.cell(row, column), nil
-	case "b":
-		return Cell{Text: strings.ToUpper(strconv.FormatBool(isTrue(v))), Kind: Bool}, nil
-	case "e":
-		return Cell{Text: v, Err: excelError(row, column, v)}, nil
-	case "d":
-		return isoDate(v), nil
+		if runs = book.runs[n]; runs == nil {
+			runs = []run{{text: book.strings[n]}}
+		}
+		return p.text(runs, style, row, column), nil
+	case kind == "b":
+		cell = Cell{Text: strings.ToUpper(strconv.FormatBool(isTrue(v))), Kind: Bool}
+	case kind == "e":
+		cell = Cell{Text: v, Err: excelError(row, column, v)}
+	case kind == "d":
+		cell = isoDate(v)
+	default:
+		cell, err = p.number(strings.TrimSpace(v), style.format, row, column)
 	}
-	if v = strings.TrimSpace(v); v == "" {
-		return Cell{}, nil
+	if style.struck {
+		cell.Text, cell.Shown, cell.Struck, cell.Err = "", "", cell.Text, nil
 	}
-	return p.number(v, p.src.book.format(e.attr("s")), row, column)
+	return cell, err
+}
+
+// text joins the runs of a cell, and keeps apart those that are struck through.
+func (p *sheetPass) text(runs []run, of style, row, column int) Cell {
+	kept, struck := cellText{limit: p.limits.Chars}, cellText{limit: p.limits.Chars}
+	for _, r := range runs {
+		if r.struck || !r.ownFont && of.struck {
+			struck.addString(r.text)
+		} else {
+			kept.addString(r.text)
+		}
+	}
+	cell := kept.cell(row, column)
+	cell.Struck = trim(struck.b.String())
+	return cell
 }
 
 // isoDate splits the date cells of strict workbooks: 2024-01-02T15:04:05.
@@ -228,47 +243,46 @@ func isoDate(v string) Cell {
 	return Cell{Text: day + " " + clock, Kind: Moment}
 }
 
-// exactDigits is how many decimal digits a figure in Excel keeps.
-const exactDigits = 15
-
-func (p *sheetPass) number(v string, f format, row, column int) (Cell, error) {
-	x, err := strconv.ParseFloat(v, 64)
+func (p *sheetPass) number(text string, format, row, column int) (Cell, error) {
+	x, err := strconv.ParseFloat(text, 64)
 	if err != nil || math.IsInf(x, 0) || math.IsNaN(x) {
 		return Cell{}, errDamaged()
 	}
-	if f.kind != Number {
-		return serialCell(x, f, p.src.book.date1904, row, column), nil
+	v := p.src.book.formats.Read(x, format)
+	cell := Cell{Text: v.Exact, Kind: Number}
+	whole, _, _ := strings.Cut(strings.TrimPrefix(v.Exact, "-"), ".")
+	switch {
+	case v.IsTime && v.At.IsZero():
+		cell.Err = badSerial(row, column, v.Exact)
+	case v.IsTime:
+		return timeCell(x, v), nil
+	case len(whole) > cellformat.ExactDigits:
+		cell.Err = digitsLost(row, column, v.Exact)
+	case strings.TrimLeft(v.Shown, "0") == v.Exact: // A code shown with leading zeros by its format, as in 000000.
+		cell.Text = v.Shown
+	case ungroup(v.Shown) != v.Exact:
+		cell.Shown = v.Shown
+		unit, _, _ := strings.Cut(strings.Trim(fold(v.Behind), " ()"), "/") // 万元/年
+		if _, measured := unitNamed(unit); unit != "%" && measured || unit != "" && countedUnit.FindString(unit) == unit {
+			cell.unit = unit
+		}
+		if cell.unit != "" || v.Figure != v.Exact {
+			cell.figure = v.Figure
+		}
 	}
-	text := strconv.FormatFloat(x, 'g', exactDigits, 64)
-	if rounded, err := strconv.ParseFloat(text, 64); err == nil {
-		text = strconv.FormatFloat(rounded, 'f', -1, 64)
-	}
-	digits := strings.TrimPrefix(text, "-")
-	if whole, _, _ := strings.Cut(digits, "."); len(whole) > exactDigits {
-		return Cell{Text: text, Kind: Number, Err: digitsLost(row, column, text)}, nil
-	}
-	// A code shown with leading zeros by its format, as in 000000.
-	if pad := f.zeros - len(digits); pad > 0 && !strings.ContainsAny(text, "-.") {
-		text = strings.Repeat("0", pad) + text
-	}
-	return Cell{Text: text, Kind: Number, Shown: f.show(x), withUnit: f.withUnit(x, text)}, nil
+	return cell, nil
 }
 
-func serialCell(x float64, f format, date1904 bool, row, column int) Cell {
-	if f.kind == Clock && x >= 0 && x < 1 {
-		t, _ := fromSerial(x, true)
-		return Cell{Text: t.Format("15:04:05"), Kind: Clock}
-	}
-	t, ok := fromSerial(x, date1904)
-	if !ok {
-		text := strconv.FormatFloat(x, 'f', -1, 64)
-		return Cell{Text: text, Kind: Number, Err: badSerial(row, column, text)}
-	}
+func timeCell(x float64, v cellformat.Value) Cell {
 	switch {
-	case f.short:
-		return Cell{Text: t.Format(dayForm), Kind: Date, Short: true, Shown: fmt.Sprintf("%d月%d日", t.Month(), t.Day())}
-	case f.kind == Date && t.Hour()+t.Minute()+t.Second() == 0:
-		return Cell{Text: t.Format(dayForm), Kind: Date}
+	case v.Clock && !v.Day && x < 1:
+		return Cell{Text: v.At.Format(time.TimeOnly), Kind: Clock}
+	case !v.Clock && (!v.Year || !v.Day):
+		return Cell{Text: v.At.Format(dayForm), Kind: Date, Shown: v.Shown, noYear: !v.Year, noDay: !v.Day}
+	case !v.Clock && x == math.Trunc(x):
+		return Cell{Text: v.At.Format(dayForm), Kind: Date}
+	case v.Day && !v.Year:
+		return Cell{Text: v.At.Format(momentForm), Kind: Moment, Shown: v.Shown, noYear: true}
 	}
-	return Cell{Text: t.Format(momentForm), Kind: Moment}
+	return Cell{Text: v.At.Format(momentForm), Kind: Moment}
 }

@@ -15,8 +15,8 @@ var (
 	usualName = regexp.MustCompile(`(?i)^((居民|公民)?身份证?(件)?|证件|(统一社会)?信用|(行政)?区划|机构|编|id|no|sfz)?(号码?|代码|编码)?$`)
 )
 
-// unwrapped returns the bare value of ="330681197507070016" or '330681197507070016.
-func unwrapped(s string) string {
+// Unwrapped returns the bare value of ="330681197507070016" or '330681197507070016.
+func Unwrapped(s string) string {
 	if m := asFormula.FindStringSubmatch(s); m != nil {
 		return trim(m[1])
 	}

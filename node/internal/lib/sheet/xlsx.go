@@ -9,6 +9,7 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/fengqiao/fengqiao/node/internal/lib/cellformat"
 	"github.com/fengqiao/fengqiao/node/internal/lib/media"
 )
 
@@ -18,13 +19,20 @@ import (
 // without which an identity number that Excel rounded cannot be told from
 // one that is text.
 type workbook struct {
-	parts    map[string]*zip.File
-	limits   Limits
-	date1904 bool
-	strings  []string
-	formats  []format // by style number
-	rels     relations
-	visible  []sheetEntry
+	parts   map[string]*zip.File
+	limits  Limits
+	strings []string
+	runs    map[int][]run // of the strings that have fonts of their own
+	formats cellformat.Formats
+	styles  []style
+	rels    relations
+	visible []sheetEntry
+	hidden  []string
+}
+
+type style struct {
+	format int
+	struck bool
 }
 
 func openXLSX(r io.ReaderAt, size int64, o Options) (*Table, error) {
@@ -49,6 +57,8 @@ func openXLSX(r io.ReaderAt, size int64, o Options) (*Table, error) {
 	for _, each := range sheets {
 		if !each.hidden {
 			w.visible = append(w.visible, each)
+		} else if each.name != o.Sheet && !strings.HasPrefix(each.name, "WpsReserved") {
+			w.hidden = append(w.hidden, each.name)
 		}
 	}
 	s, err := pickSheet(sheets, o.Sheet)
@@ -64,7 +74,8 @@ func (w *workbook) table(s sheetEntry) (*Table, error) {
 	if part == nil {
 		return nil, errDamaged()
 	}
-	t := &Table{Format: XLSX, Sheet: s.name, date1904: w.date1904, src: &sheetSource{book: w, part: part, embedded: map[int][]string{}}}
+	t := &Table{Format: XLSX, Sheet: s.name, Unseen: w.hidden, date1904: w.formats.From1904,
+		src: &sheetSource{book: w, part: part, embedded: map[int][]string{}}}
 	for _, each := range w.visible {
 		t.Sheets = append(t.Sheets, each.name)
 	}
@@ -145,7 +156,7 @@ func unpack(r io.ReaderAt, size int64, l Limits) (*workbook, error) {
 	if err != nil {
 		return nil, errDamaged()
 	}
-	w := &workbook{parts: map[string]*zip.File{}, limits: l}
+	w := &workbook{parts: map[string]*zip.File{}, limits: l, runs: map[int][]run{}}
 	total := uint64(0)
 	for _, f := range z.File {
 		n := f.UncompressedSize64
@@ -234,7 +245,7 @@ func (w *workbook) readWorkbook(main string) ([]sheetEntry, error) {
 	err := w.walk(w.parts[main], func(x *xmlReader, e element) error {
 		switch e.name {
 		case "workbookPr":
-			w.date1904 = isTrue(e.attr("date1904"))
+			w.formats.From1904 = isTrue(e.attr("date1904"))
 		case "sheet":
 			sheets = append(sheets, sheetEntry{e.attr("name"), e.attr("id"), e.attr("state") != "" && e.attr("state") != "visible"})
 		}
@@ -282,50 +293,45 @@ func (w *workbook) readStrings(part *zip.File) error {
 		}
 		// A little over the limit is kept, so that the cell is known
 		// to be too long wherever it is used.
-		text := cellText{limit: w.limits.Chars + 2}
-		err := x.richText(&text)
-		w.strings = append(w.strings, text.b.String())
+		runs, err := x.richText(w.limits.Chars + 2)
+		plain := ""
+		if slices.ContainsFunc(runs, func(r run) bool { return r.ownFont }) || len(runs) > 1 {
+			w.runs[len(w.strings)] = runs
+		} else if len(runs) == 1 {
+			plain = runs[0].text
+		}
+		w.strings = append(w.strings, plain)
 		return err
 	})
 }
 
-// readStyles keeps the number format of every style: cellXfs/xf by position.
+// readStyles keeps the number format of every style, and whether its font is struck through.
 func (w *workbook) readStyles(part *zip.File) error {
-	custom := map[string]string{}
-	inCells := false
-	return w.walk(part, func(x *xmlReader, e element) error {
-		switch e.name {
-		case "numFmt":
-			custom[e.attr("numFmtId")] = e.attr("formatCode")
-		case "cellXfs":
-			inCells = true
-		case "cellStyles", "dxfs":
-			inCells = false
-		case "xf":
-			if !inCells {
-				return nil
-			}
-			id := e.attr("numFmtId")
-			if code, ok := custom[id]; ok {
-				w.formats = append(w.formats, parseFormat(code))
-				return nil
-			}
-			n, err := strconv.Atoi(id)
-			if err != nil {
-				n = 0
-			}
-			w.formats = append(w.formats, builtinFormat(n))
+	var struck []bool // by font
+	inside := ""
+	return w.walk(part, func(_ *xmlReader, e element) error {
+		switch {
+		case slices.Contains([]string{"numFmts", "fonts", "fills", "cellStyleXfs", "cellXfs", "cellStyles", "dxfs"}, e.name):
+			inside = e.name
+		case e.name == "numFmt" && inside != "dxfs":
+			w.formats.Define(number(e.attr("numFmtId")), e.attr("formatCode"))
+		case e.name == "font" && inside == "fonts":
+			struck = append(struck, false)
+		case e.name == "strike" && inside == "fonts" && len(struck) > 0:
+			struck[len(struck)-1] = e.isOn()
+		case e.name == "xf" && inside == "cellXfs":
+			font := number(e.attr("fontId"))
+			w.styles = append(w.styles, style{number(e.attr("numFmtId")), font >= 0 && font < len(struck) && struck[font]})
 		}
 		return nil
 	})
 }
 
-func (w *workbook) format(style string) format {
-	n, err := strconv.Atoi(style)
-	if err != nil || n < 0 || n >= len(w.formats) {
-		return format{kind: Number}
+func (w *workbook) style(cell element) style {
+	if n, err := strconv.Atoi(cell.attr("s")); err == nil && n >= 0 && n < len(w.styles) {
+		return w.styles[n]
 	}
-	return w.formats[n]
+	return style{}
 }
 
 // walk calls f at every start of an element; f may read on from x.

@@ -129,23 +129,41 @@ func (x *xmlReader) plainText(into *cellText) error {
 	})
 }
 
-// richText reads si or is: all runs, but not rPh, which is how Japanese and
+// isOn reads an element such as strike, which is on unless its value says otherwise.
+func (e element) isOn() bool { return e.attr("val") == "" || isTrue(e.attr("val")) }
+
+// run is a part of a text in one font. Without one of its own it has the cell's.
+type run struct {
+	text            string
+	ownFont, struck bool
+}
+
+// richText reads si or is up to a number of characters: all runs, but not rPh, which is how Japanese and
 // Chinese readings stand over a text.
-func (x *xmlReader) richText(into *cellText) error {
-	return x.inside(func(e element) error {
+func (x *xmlReader) richText(limit int) (runs []run, err error) {
+	var next run
+	err = x.inside(func(e element) error {
 		switch {
 		case e.kind != startElement:
-			return nil
 		case e.name == "rPh":
 			return x.inside(func(element) error { return nil })
+		case e.name == "rPr":
+			next.ownFont = true
+		case e.name == "strike":
+			next.struck = e.isOn()
 		case e.name == "t":
-			raw := cellText{limit: 7 * into.limit} // an escape is seven characters
+			raw, text := cellText{limit: 7 * limit}, cellText{limit: limit} // an escape is seven characters
 			err := x.plainText(&raw)
-			into.addString(unescape(raw.b.String()))
+			text.addString(unescape(raw.b.String()))
+			if next.text, limit = text.b.String(), max(0, limit-text.units); next.text != "" {
+				runs = append(runs, next)
+			}
+			next = run{}
 			return err
 		}
 		return nil
 	})
+	return runs, err
 }
 
 // unescape turns _x000D_ into the character (ECMA-376 part 1, 22.9.2.19).

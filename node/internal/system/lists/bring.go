@@ -176,7 +176,7 @@ func (b *Lists) BringMove(callers ...policy.Caller) (api.MoveIn, error) {
 // somebody's name, never in the technician's.
 func (l *List) comesWith(c policy.Caller) bool {
 	technician := slices.ContainsFunc(c.Grants, func(g domain.Grant) bool { return g.Role == domain.RoleTechnician })
-	return l.may(c) && (!technician || slices.Contains(masterLists, l.id))
+	return l.may(c) && (!technician || slices.Contains(officeLists, l.id))
 }
 
 func (b *Lists) bringLists(lists []*moving, callers []policy.Caller) domain.Text {
@@ -198,8 +198,11 @@ func (b *Lists) bringLists(lists []*moving, callers []policy.Caller) domain.Text
 func (b *Lists) bringList(l *moving, c policy.Caller) domain.Text {
 	j := l.job
 	j.mu.Lock()
-	shown, right := j.view.Totals, j.view.State == "checked"
+	shown, right, nothingNew := j.view.Totals, j.view.State == "checked", j.nothingNew
 	j.mu.Unlock()
+	if nothingNew { // such as a sheet that sums up the others
+		return domain.Text{}
+	}
 	if !l.sure {
 		return domain.Text{ZH: "请先确认“" + j.view.File + "”是这种清单", EN: "confirm that " + j.view.File + " is this list"}
 	}
@@ -217,10 +220,10 @@ func (b *Lists) bringList(l *moving, c policy.Caller) domain.Text {
 	switch {
 	case !right:
 		return domain.Text{ZH: "它用到前面还没有导入的清单，请先由有权的人导入那些清单", EN: "it needs a list before it that was not brought yet, by whoever may"}
-	case !reflect.DeepEqual(shown, now):
+	case !sameTotals(*shown, *now):
 		return domain.Text{ZH: "总数与核对时不同，请重新核对后再导入", EN: "its totals are not those that were shown; look at them again"}
 	}
-	if err := b.start(c, j); err != nil {
+	if err := b.start(c, j, 0); err != nil {
 		return failedSentence(err)
 	}
 	<-j.ended
@@ -230,6 +233,12 @@ func (b *Lists) bringList(l *moving, c policy.Caller) domain.Text {
 	}
 	j.mu.Unlock()
 	return domain.Text{}
+}
+
+// sameTotals ignores why rows are left out: one that repeated an earlier list is imported by now.
+func sameTotals(a, b api.ImportTotals) bool {
+	a.Out, b.Out = nil, nil
+	return reflect.DeepEqual(a, b)
 }
 
 // WaitMove waits until a running move ends.

@@ -12,10 +12,11 @@ import (
 // dropFile frees the file of a job that has ended, and the cells that its page showed. The caller holds the job's lock.
 func (j *ImportJob) dropFile() {
 	j.table, j.Rows, j.data, j.wording = nil, nil, nil, wording{}
-	j.view.Samples, j.view.Asides, j.view.Questions = nil, nil, nil
+	j.grid, j.met, j.edits, j.fed, j.unfed = grid{}, nil, edits{}, nil, nil
+	j.view.Samples, j.view.Asides, j.view.Questions, j.view.Answered = nil, nil, nil, nil
 	j.view.Columns = slices.Clone(j.view.Columns) // An answer that is being sent may share the slice.
 	for i := range j.view.Columns {
-		j.view.Columns[i].Sample = ""
+		j.view.Columns[i] = api.ImportColumn{Header: j.view.Columns[i].Header, Field: j.view.Columns[i].Field}
 	}
 }
 
@@ -44,6 +45,7 @@ func (j *ImportJob) forgetQuotes(uploadedBy int64) {
 	}
 	j.dropFile()
 	j.findings, j.view.Notes, j.view.Totals, j.view.Files = findings{}, nil, nil, nil
+	j.view.Doubts = nil
 	if isPending {
 		j.view.State, j.view.ErrorCount = "failed", 1
 		j.view.Errors = []api.ImportError{{Message: uploadExpired.In(j.lang)}}

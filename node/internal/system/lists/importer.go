@@ -85,5 +85,5 @@ func (f featureImport) Start(title, hash string) (func() string, error) {
 			return j.view.Errors[0].Message
 		}
 		return ""
-	}, f.box.start(f.caller, j)
+	}, f.box.start(f.caller, j, 0)
 }

@@ -14,6 +14,7 @@ import (
 	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/node/api"
 	"github.com/fengqiao/fengqiao/node/domain"
+	"github.com/fengqiao/fengqiao/node/internal/app"
 	"github.com/fengqiao/fengqiao/node/internal/core/audit"
 	"github.com/fengqiao/fengqiao/node/internal/core/jobs"
 	"github.com/fengqiao/fengqiao/node/internal/core/ledger"
@@ -52,7 +53,9 @@ type ImportJob struct {
 	Bundle  *Bundle // of attachments; nil for none
 	Record  envelope.RecordID
 	ended   chan struct{}
+	edits   edits
 	uploader
+	feeding
 	wording
 	findings
 	company
@@ -66,18 +69,25 @@ type uploader struct {
 
 // wording is what people said of the words of a table, and what they are asked.
 type wording struct {
-	answers map[string]map[string]string // what words mean, by field
-	asked   map[strangeWord]int          // words that no field knows, and their rows
+	answers            map[string]map[string]string // what words mean, by field
+	named              map[string]string            // fields by column, as said for earlier tables
+	said               app.Said                     // for this table
+	asked              map[strangeWord]int          // words that no field knows, and their rows
+	answered, examples map[strangeWord]string
+	converted          []domain.Text // which values were converted to another unit or system
 }
 
 // findings are what a trial of all rows has shown.
 type findings struct {
-	remarks remarks
-	drawn   drawn
-	totals  totals
-	law     []domain.Text // how the file was read, if it is a law; data then holds the table of its articles
-	layout  []domain.Text // how the file was read, if its rows were rearranged
-	tried   int           // records, right or wrong
+	remarks    remarks
+	drawn      drawn
+	totals     totals
+	law        []domain.Text // how the file was read, if it is a law; data then holds the table of its articles
+	layout     []domain.Text // how the file was read, if its rows were rearranged
+	tried      int           // records, right or wrong
+	grid       grid
+	met        map[envelope.RecordID]*place // where each record stands first
+	nothingNew bool                         // all its rows are left out
 }
 
 // company is what a list has to do with others that move in with it.
@@ -90,6 +100,7 @@ type company struct {
 // importRow is a checked row.
 type importRow struct {
 	In     matter.Input
+	id     envelope.RecordID // zero for any
 	number string
 	files  []*Bundled
 	live   standing
@@ -254,6 +265,11 @@ func (l *List) mayAttach(p *policy.Policy, c policy.Caller, r *domain.Record) bo
 // CommitImport writes a checked import in the background: all rows count,
 // or none. It waits a moment, so that a short one is answered as done.
 func (b *Lists) CommitImport(ctx context.Context, c policy.Caller, id string) (api.Import, error) {
+	return b.commitTrial(ctx, c, id, 0)
+}
+
+// commitTrial is refused if another trial has run since the one that is named. 0 names any.
+func (b *Lists) commitTrial(ctx context.Context, c policy.Caller, id string, trial int) (api.Import, error) {
 	j, err := b.Job(c, id)
 	if err != nil {
 		return api.Import{}, err
@@ -261,7 +277,7 @@ func (b *Lists) CommitImport(ctx context.Context, c policy.Caller, id string) (a
 	if b.moving.has(j) {
 		return api.Import{}, errs.ErrState // it comes with its move
 	}
-	if err := b.start(c, j); err != nil {
+	if err := b.start(c, j, trial); err != nil {
 		return api.Import{}, err
 	}
 	limit := time.NewTimer(commitWait)
@@ -275,7 +291,7 @@ func (b *Lists) CommitImport(ctx context.Context, c policy.Caller, id string) (a
 	return b.ImportJob(c, id)
 }
 
-func (b *Lists) start(c policy.Caller, j *ImportJob) error {
+func (b *Lists) start(c policy.Caller, j *ImportJob, trial int) error {
 	j.mu.Lock()
 	defer j.mu.Unlock()
 	if j.ended != nil {
@@ -284,12 +300,17 @@ func (b *Lists) start(c policy.Caller, j *ImportJob) error {
 	if j.view.State != "checked" {
 		return errs.ErrState
 	}
+	if trial != 0 && trial != j.view.Trial {
+		return &errs.Changed{}
+	}
 	j.view.State, j.ended = "running", make(chan struct{})
 	c.Key = ""
 	b.Ledger.Added.Jobs.Go("lists.import", func() {
 		defer close(j.ended)
-		b.ImportJobs.Running.Lock()
-		defer b.ImportJobs.Running.Unlock()
+		if j.feed == nil { // Live rows do not wait for a long list.
+			b.ImportJobs.Running.Lock()
+			defer b.ImportJobs.Running.Unlock()
+		}
 		err := b.guarded(func() error { return b.runImport(context.Background(), c, j) })
 		j.mu.Lock()
 		defer j.mu.Unlock()
@@ -298,7 +319,11 @@ func (b *Lists) start(c policy.Caller, j *ImportJob) error {
 		j.Bundle = nil
 		if j.view.State = "done"; err != nil {
 			j.view.State, j.view.Done, j.view.FirstPasswords = "failed", 0, nil
+			j.view.Errors, j.view.ErrorCount = nil, 0 // Those of rows that were skipped are not the reason.
 			wrong := api.ImportError{Message: failedSentence(err).In(c.Lang)}
+			if j.view.Live {
+				wrong.Message = feedStopped.In(c.Lang)
+			}
 			if row := (*rowError)(nil); errors.As(err, &row) {
 				wrong.Sheet, wrong.Row = row.sheet, row.line
 			}
@@ -338,6 +363,12 @@ func failedSentence(err error) domain.Text {
 // runImport writes the job. What fails on the way is undone, at once or at
 // the next start.
 func (b *Lists) runImport(ctx context.Context, c policy.Caller, j *ImportJob) error {
+	if j.feed != nil {
+		return b.runFeed(ctx, c, j)
+	}
+	if err := errors.Join(b.Ledger.Refresh(), b.keepWords(j, j.said.Columns)); err != nil {
+		return err
+	}
 	mapping := make([]string, len(j.mapping))
 	for i, field := range j.mapping {
 		if mapping[i] = field; field == "" {
@@ -475,7 +506,10 @@ func (b *Lists) draftRow(c policy.Caller, j *ImportJob, row importRow) (*matter.
 	if row.update != nil {
 		return b.draftUpdate(c, j, row)
 	}
-	id := matter.NewRecordID()
+	if err := b.stillUnique(j.list, row); err != nil {
+		return nil, err
+	}
+	id := cmp.Or(row.id, matter.NewRecordID())
 	if j.list.Def.ID == records.KindOrganisation {
 		var err error
 		if id, err = b.Matters.OrganisationID(records.Text(row.In.Fields["code"])); err != nil {

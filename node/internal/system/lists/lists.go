@@ -3,6 +3,7 @@ package lists
 
 import (
 	"github.com/fengqiao/fengqiao/cluster/envelope"
+	"github.com/fengqiao/fengqiao/node/internal/app"
 	"github.com/fengqiao/fengqiao/node/internal/core/custody"
 	"github.com/fengqiao/fengqiao/node/internal/core/facts"
 	"github.com/fengqiao/fengqiao/node/internal/core/files"
@@ -25,6 +26,7 @@ type Lists struct {
 
 	moving     MoveIn
 	countyList *facts.Set
+	feeds      []app.FeedKind
 }
 
 // New stands on the layer below, and adds its work there.

@@ -295,7 +295,7 @@ func TestSameFileTwice(t *testing.T) {
 	if err == nil {
 		job, err = b.MapImport(b.People["duty"], job.ID, nil)
 	}
-	if err != nil || job.ErrorCount != 2 || job.Errors[0].Column != 1 {
+	if err != nil || job.State != "mapping" || job.ErrorCount != 1 || job.Counts.LeftOut != 2 {
 		t.Fatalf("%+v %v", job.Errors, err)
 	}
 }

@@ -25,8 +25,8 @@ func (in *intake) loginOf(v map[string]any, wrong *errs.InputError) string {
 	case strings.Trim(given, "-—/") == "" || strings.ContainsFunc(given, func(r rune) bool { return unicode.Is(unicode.Han, r) }):
 		login = in.proposeUsername(name, phone)
 		if in.hasAccount(name, phone) {
-			wrong.Add("name", "taken", "已有姓名和手机都相同的账号，请删去这一行；确是另一个人的，请写上登录名",
-				"An account has this name and telephone. Remove the row, or give a user name if it is somebody else.")
+			wrong.Add("name", "taken", "已有姓名和手机都相同的账号，请跳过这一行；确是另一个人的，请写上登录名",
+				"An account has this name and telephone. Skip the row, or give a user name if it is somebody else.")
 		}
 	}
 	if given != "" && login != given {

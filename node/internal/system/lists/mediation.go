@@ -23,6 +23,9 @@ const (
 	columnClosed = "ledger_closed"
 )
 
+// stillMediating is a state that ledgers write in the column of the outcome.
+const stillMediating = "调解中"
+
 func isSettlement(key string) bool { return key == columnTerms || key == columnClosed }
 
 var laterColumn = regexp.MustCompile(`^(parties/\d+/(legal_rep|amount|represented)|authority_signed)$`)
@@ -30,6 +33,13 @@ var laterColumn = regexp.MustCompile(`^(parties/\d+/(legal_rep|amount|represente
 // ledgerColumns adapts the list of mediation cases to the ledgers that committees keep.
 func (l *List) ledgerColumns() {
 	l.field(domain.FieldTitle).Required = false
+	if outcome := l.field("outcome"); outcome != nil && len(l.Stages) > 0 {
+		for _, word := range slices.Concat(stageWords["mediating"], []string{"待调解", "继续调解", "仍在调解"}) {
+			if word != "否" {
+				outcome.Words = append(outcome.Words, sheet.Word{Text: word, Also: map[string]any{columnState: "mediating"}})
+			}
+		}
+	}
 	l.Fields = append(l.Fields,
 		sheet.Field{Key: columnTerms, Title: domain.Text{ZH: "协议内容", EN: "Terms"}, Type: sheet.TypeText, Whole: true,
 			Synonyms: []string{"调解协议内容", "协议主要内容", "调解协议主要内容", "主要协议内容", "达成协议内容", "协议内容摘要", "协议条款",
@@ -87,21 +97,21 @@ func (l *List) caseTitle(v map[string]any) string {
 }
 
 // ledgerNotes says before an import how the cases will be stored, and who will get their digests.
-func (b *Lists) ledgerNotes(c policy.Caller, j *ImportJob) (notes []string, err error) {
+func (b *Lists) ledgerNotes(c policy.Caller, j *ImportJob) (notes []domain.Text, err error) {
 	if j.list.id != records.KindMediation {
 		return nil, nil
 	}
-	v := b.Views.For(c)
 	if !slices.Contains(j.mapping, domain.FieldTitle) {
-		notes = append(notes, v.Say("表中没有案件名称，按当事人和纠纷类别起名", "The table has no titles. Cases are named by their parties and type."))
+		notes = append(notes, domain.Text{ZH: "表中没有案件名称，按当事人和纠纷类别起名",
+			EN: "The table has no titles. Cases are named by their parties and type."})
 	}
 	if slices.ContainsFunc(j.mapping, isSettlement) {
-		notes = append(notes, v.Say("协议内容、结案日期照原文记在纠纷事实后面，不生成协议书",
-			"Terms and closing dates are kept as written, after the facts. No agreement document is made."))
+		notes = append(notes, domain.Text{ZH: "协议内容、结案日期照原文记在纠纷事实后面，不生成协议书",
+			EN: "Terms and closing dates are kept as written, after the facts. No agreement document is made."})
 	}
-	sharing, err := view.SharingNotice(v)
+	sharing, err := view.SharingNotice(b.Views.For(c))
 	if sharing != "" {
-		notes = append(notes, sharing)
+		notes = append(notes, domain.Text{ZH: sharing, EN: sharing})
 	}
 	return notes, err
 }

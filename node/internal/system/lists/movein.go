@@ -4,8 +4,6 @@ import (
 	"archive/zip"
 	"bytes"
 	"cmp"
-	"crypto/sha256"
-	"encoding/hex"
 	"errors"
 	"fmt"
 	"io"
@@ -17,7 +15,7 @@ import (
 
 	"github.com/fengqiao/fengqiao/node/api"
 	"github.com/fengqiao/fengqiao/node/domain"
-	"github.com/fengqiao/fengqiao/node/internal/core/audit"
+	"github.com/fengqiao/fengqiao/node/internal/app"
 	"github.com/fengqiao/fengqiao/node/internal/core/files"
 	"github.com/fengqiao/fengqiao/node/internal/core/policy"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
@@ -124,7 +122,7 @@ func (b *Lists) roleName(role string) domain.Text {
 // everyList gives the lists of the box in the order in which they need one another.
 func (b *Lists) everyList(p *policy.Policy) []*List {
 	var out []*List
-	for _, id := range slices.Concat(masterLists, p.TableKinds()) {
+	for _, id := range slices.Concat(officeLists, p.TableKinds(), b.feedIDs()) {
 		if l, err := b.ListOf(p, id, nil); err == nil {
 			out = append(out, l)
 		}
@@ -339,6 +337,7 @@ func (b *Lists) recognise(c policy.Caller, f moved) ([]*moving, error) {
 // listNames are what offices call their lists.
 var listNames = map[string][]string{
 	ListPeople:            {"人员", "花名册", "通讯录"},
+	ListVillages:          {"各村", "村社", "村情", "行政村"},
 	ListStations:          {"网格", "站所"},
 	ListCommittees:        {"调委会"},
 	ListRosters:           {"值班", "排班"},
@@ -351,11 +350,15 @@ func (b *Lists) kindOf(p *policy.Policy, known []*List, name string, header []st
 	most, next := 0, 0
 	for _, l := range known {
 		sized, err := b.ListOf(p, l.id, header)
-		if err != nil {
+		called := append([]string{l.title.ZH, l.id}, listNames[l.id]...)
+		if l.offered != nil {
+			called = l.offered.Cues
+		}
+		isCued := func(cue string) bool { return strings.Contains(name+strings.Join(header, " "), cue) }
+		if err != nil || l.offered != nil && !slices.ContainsFunc(called, isCued) {
 			continue
 		}
 		weight, whole := sized.weigh(header)
-		called := append([]string{l.title.ZH, l.id}, listNames[l.id]...)
 		if weight > 0 && slices.ContainsFunc(called, func(s string) bool { return strings.Contains(name, s) }) {
 			weight += 3
 		}
@@ -391,46 +394,18 @@ func (l *List) weigh(header []string) (weight int, whole bool) {
 // move begins a list of the move. What was brought before, by a move that did not come
 // to its end, is not brought twice.
 func (b *Lists) move(c policy.Caller, kind, part string, f moved) (*ImportJob, error) {
-	sum := sha256.Sum256(slices.Concat(f.data, []byte(part)))
-	j, err := b.newJob(c, kind, part, f.name, f.data, hex.EncodeToString(sum[:]))
+	j, err := b.newJob(c, kind, app.FeedFile{Name: f.name, Sheet: part, Data: f.data}, nil)
 	if err != nil {
 		return nil, err
 	}
-	past, err := b.broughtBefore(kind, j.hash)
+	past, err := b.broughtBefore(c, kind, j.hash)
 	if err != nil || past == nil {
-		return j, errors.Join(
-			err,
-			b.Ledger.AuditUser(
-				c.User,
-				audit.Entry{
-					Action:     "import_upload",
-					ObjectKind: kind,
-					Object:     j.view.ID,
-					Result:     "ok",
-					Details:    map[string]string{"sha256": j.hash},
-				},
-			),
-		)
+		return j, errors.Join(err, b.auditUpload(c, j))
 	}
 	j.view.ID, j.view.State = past.ID.String(), records.ImportDone
 	j.view.Rows, j.view.Done = int(past.Int("rows")), int(past.Int("rows"))
 	j.dropFile()
 	return j, nil
-}
-
-// broughtBefore finds the import of the same content that stands.
-func (b *Lists) broughtBefore(kind, hash string) (*domain.Record, error) {
-	hits, err := b.Ledger.Store.Index(records.KeyOf("k", records.KindImport))
-	for _, h := range slices.Backward(hits) {
-		r, err := b.Ledger.Record(h.ID)
-		if err != nil {
-			return nil, err
-		}
-		if r.State == records.ImportDone && r.Text("hash") == hash && r.Text("kind") == kind {
-			return r, nil
-		}
-	}
-	return nil, err
 }
 
 // orderMove puts the lists into the order in which they need one another.

@@ -2,105 +2,24 @@ package lists
 
 import (
 	"fmt"
-	"path"
 	"slices"
 	"strings"
 
 	"github.com/fengqiao/fengqiao/node/api"
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/core/policy"
-	"github.com/fengqiao/fengqiao/node/internal/core/records"
 	"github.com/fengqiao/fengqiao/node/internal/lib/sheet"
 )
 
 // What a person should see of a table before it counts: how its cells will be
 // stored, and what of it stays behind.
 
-// samples are values of each column as they will be stored.
-type samples struct {
-	job    *ImportJob
-	format []func(any) string
-	key    []string
-	plain  []bool // codes and names of offices, which look like numbers of persons
-}
-
-const mostSamples = 3
-
-func (j *ImportJob) newSamples(p *policy.Policy) *samples {
-	n := len(j.mapping)
-	s := &samples{job: j, format: make([]func(any) string, n), plain: make([]bool, n), key: slices.Clone(j.mapping)}
-	j.view.Samples = make([][]string, len(j.mapping))
-	for i := range j.view.Samples {
-		j.view.Samples[i] = []string{}
-	}
-	for i, key := range j.mapping {
-		f := j.list.field(key)
-		if f != nil && f.Helper { // the day of a time is stored with it, and so is the part of a point
-			s.key[i] = key[:strings.LastIndexByte(key, '/')]
-			f = j.list.field(s.key[i])
-		}
-		switch {
-		case f == nil:
-		case f.Type == sheet.TypePoint && s.key[i] != key:
-			s.plain[i], s.format[i] = true, func(v any) string { return partOfPoint(key, v.(sheet.Point)) }
-		case f.Type == sheet.TypeOrg || f.Type == sheet.TypeOrgs:
-			s.plain[i], s.format[i] = true, func(v any) string { return orgNames(p, v) }
-		case f.Type == sheet.TypeCode: // by its name, also where several codes share it
-			s.plain[i], s.format[i] = true, func(v any) string { return j.list.codeName(f.Key, records.Text(v)).ZH }
-		case f.Type == sheet.TypePhone: // masked however its digits are grouped
-			s.format[i] = func(v any) string {
-				if n := domain.NormalNumber(records.Text(v)); len(n) == 11 && n[0] == '1' {
-					return n
-				}
-				return records.Text(v)
-			}
-		default:
-			s.plain[i], s.format[i] = j.list.Def.ID == records.KindOrganisation, f.Formatter()
-		}
-	}
-	return s
-}
-
-func (s *samples) add(row sheet.Record) {
-	for i, format := range s.format {
-		column := &s.job.view.Samples[i]
-		v := row.Values[s.key[i]]
-		if format == nil || v == nil || len(*column) == mostSamples {
-			continue
-		}
-		value := format(v)
-		if !s.plain[i] {
-			value = domain.MaskText(value)
-		}
-		if value = records.Clip(value); !slices.Contains(*column, value) {
-			*column = append(*column, value)
-		}
-	}
-}
-
-// partOfPoint is what a column holds of a point as it will be stored.
-func partOfPoint(key string, p sheet.Point) string {
-	switch path.Base(key) {
-	case "lng":
-		return sheet.FormatDegrees(p.Lng)
-	case "lat":
-		return sheet.FormatDegrees(p.Lat)
-	}
-	return "WGS-84"
-}
-
-// orgNames are those of one organisation or several.
-func orgNames(p *policy.Policy, v any) string {
-	codes, several := v.([]string)
-	if !several {
-		codes = []string{records.Text(v)}
-	}
-	names := make([]string, len(codes))
-	for i, code := range codes {
-		names[i] = p.ByCode[code].Name
-	}
-	return strings.Join(names, "、")
-}
+// Reasons of the trial's own for leaving a row out.
+const (
+	asideSkipped  sheet.Aside = "skipped"
+	asideRepeated sheet.Aside = "repeated"
+	asideImported sheet.Aside = "imported"
+)
 
 // asideNames say why a row is no record.
 var asideNames = map[sheet.Aside]domain.Text{
@@ -109,6 +28,13 @@ var asideNames = map[sheet.Aside]domain.Text{
 	sheet.AsideHeader: {ZH: "重复的表头", EN: "Repeated header"},
 	sheet.AsideGroup:  {ZH: "分组标题", EN: "Group title"},
 	sheet.AsideHidden: {ZH: "表格中隐藏的行", EN: "Hidden in the table"},
+
+	sheet.AsideStruck:  {ZH: "带删除线的行", EN: "Struck through"},
+	sheet.AsideExample: {ZH: "示例", EN: "Example"},
+	sheet.AsideEmpty:   {ZH: "只有序号的空行", EN: "Empty but for its number"},
+	asideSkipped:       {ZH: "手工跳过", EN: "Skipped by hand"},
+	asideRepeated:      {ZH: "重复的行", EN: "Repeated row"},
+	asideImported:      {ZH: "已导入过", EN: "Imported before"},
 }
 
 const maxAsides = 100
@@ -128,10 +54,14 @@ func (j *ImportJob) unread() []domain.Text {
 	if names := j.table.Unread; len(names) > 0 {
 		say("没有读取这些工作表："+strings.Join(names, "、"), "These sheets were not read: "+strings.Join(names, ", "))
 	}
+	if names := j.table.Unseen; len(names) > 0 {
+		say("没有读取这些隐藏的工作表："+strings.Join(names, "、"), "These hidden sheets were not read: "+strings.Join(names, ", "))
+	}
 	var left []string
-	for i, c := range j.view.Columns {
-		if j.mapping[i] == "" && c.Sample != "" && !isCounter(c.Header) && !isMistakes(c.Header) {
-			left = append(left, c.Header)
+	for i, name := range sheet.ColumnNames(j.table.Header) {
+		c := j.view.Columns[i]
+		if j.mapping[i] == "" && !isCounter(c.Header) && !isMistakes(c.Header) && j.feed == nil && (c.Sample != "" || j.grid.holds(i)) {
+			left = append(left, name)
 		}
 	}
 	if len(left) > 0 {
@@ -145,7 +75,7 @@ func (j *ImportJob) unread() []domain.Text {
 
 // isCounter: running numbers are of the sheet of paper, and nobody misses them.
 func isCounter(header string) bool {
-	return slices.Contains([]string{"", "序号", "序", "编号序", "No.", "no"}, header)
+	return slices.Contains([]string{"序号", "序", "编号序", "No.", "no"}, header)
 }
 
 // standingNotes say how the matters of a list stand, and who of theirs is unknown.

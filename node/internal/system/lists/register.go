@@ -71,26 +71,40 @@ type remarks struct {
 	undecided int
 	crowds    int // parties of whom the register names one alone
 	renamed   int // people whose user name was replaced
+	former    int // handlers of ended matters who have no account
 }
 
-// note remembers a row that was read, and the record that it will be.
-func (m *remarks) note(row sheet.Record, r *domain.Record) {
+// remark is what one record adds to them.
+type remark struct {
+	words                   []sheet.Reading
+	undated, undecided      bool
+	crowds, renamed, former int
+}
+
+// remarkOn describes a row that was read, and the record that it will be.
+func (in *intake) remarkOn(row sheet.Record, r *domain.Record) remark {
+	out := remark{words: row.Words, crowds: in.crowds, renamed: in.renamed, former: in.former}
+	if r.Definition.ID != records.KindMediation {
+		return out
+	}
+	if c, counts := report.CaseOf(r, 0); !counts {
+		out.undated, out.undecided = c.Accepted == 0, c.Accepted != 0 && c.Outcome == ""
+	}
+	return out
+}
+
+func (m *remarks) add(r remark) {
 	if m.words == nil {
 		m.words = map[sheet.Reading]int{}
 	}
-	for _, w := range row.Words {
+	for _, w := range r.words {
 		m.words[w]++
 	}
-	if r.Definition.ID != records.KindMediation {
-		return
-	}
-	switch c, counts := report.CaseOf(r, 0); {
-	case counts:
-	case c.Accepted == 0:
-		m.undated++
-	case c.Outcome == "":
-		m.undecided++
-	}
+	m.undated += one(r.undated)
+	m.undecided += one(r.undecided)
+	m.crowds += r.crowds
+	m.renamed += r.renamed
+	m.former += r.former
 }
 
 // say puts the remarks into sentences.
@@ -119,7 +133,7 @@ func (m *remarks) say(l *List) []domain.Text {
 	var zh, en []string
 	for w, n := range m.words {
 		name := l.codeName(w.Field, w.Code)
-		if strings.Contains(name.ZH, w.Text) { // the name in short
+		if strings.Contains(name.ZH, w.Text) || w.Code == "" { // the name in short, or a state
 			continue
 		}
 		zh = append(zh, fmt.Sprintf("“%s”按“%s”（%d 行）", records.Clip(w.Text), name.ZH, n))
@@ -134,11 +148,11 @@ func (m *remarks) say(l *List) []domain.Text {
 	if l.field(matter.FieldMOJ) != nil {
 		stays = domain.Text{ZH: "；统计类别不变", EN: "; the statistics type stays"}
 	}
-	return append(out, domain.Text{ZH: "表中的这些写法是这样登记的：" + strings.Join(zh, "，") + stays.ZH + "。不对的，请在表中改成本机的名称后重新上传",
+	return append(out, domain.Text{ZH: "表中的这些写法是这样登记的：" + strings.Join(zh, "，") + stays.ZH + "。不对的，请点那一格改正",
 		EN: "These words are entered as follows: " + strings.Join(
 			en,
 			", ",
-		) + stays.EN + ". Where that is wrong, write the box's own names and upload again."})
+		) + stays.EN + ". Where that is wrong, correct the cell."})
 }
 
 // codeName gives the name of a code of the list's field.

@@ -64,10 +64,7 @@ func rosterRows(t *sheet.Table, l *List) (table *sheet.Table, notes []domain.Tex
 }
 
 func (g *shiftGrid) add(l *List, cell sheet.DayCell, nameColumn, firstDay int) {
-	label := strings.TrimSpace(cell.Row.Cells[nameColumn].Text)
-	if strings.IndexFunc(label, func(r rune) bool { return r < 128 && r != ' ' }) < 0 {
-		label = strings.Join(strings.Fields(label), "") // 张　三, set to the width of three characters
-	}
+	label := withoutSpacing(strings.TrimSpace(cell.Row.Cells[nameColumn].Text))
 	words := strings.FieldsFunc(width.Fold.String(cell.Row.Cells[cell.Column].Text), func(r rune) bool {
 		return strings.ContainsRune("、,;/+ \n", r)
 	})

@@ -34,6 +34,12 @@ var divisionQuery = []route.Param{
 	{Name: "columns", Kind: route.Text, Max: 4000},
 }
 
+var gridQuery = []route.Param{
+	{Name: "state", Kind: route.Text, Enum: []string{stateRight, stateDoubtful, stateWrong, stateLeftOut}},
+	{Name: "offset", Kind: route.Whole, Max: 4 * maxImportRows},
+	{Name: "limit", Kind: route.Whole, Max: mostInPage},
+}
+
 func (b *Lists) routes() []route.Route {
 	return []route.Route{
 		route.New(route.Route{Right: bringers, Method: route.Get, Path: "/imports", ID: "listImports",
@@ -57,8 +63,13 @@ func (b *Lists) routes() []route.Route {
 			route.New(route.Route{Right: bringers, Method: route.Get, Path: "/imports/:id/mistakes", ID: "getImportMistakes",
 				Answers: mediaExcel, Summary: "The table with its wrong cells marked, to be mended and brought again"},
 				b.mistakes)),
+		route.New(route.Route{Right: bringers, Method: route.Get, Path: "/imports/:id/rows", ID: "listImportRows", Query: gridQuery,
+			Summary: "A page of the trial: the values that will be stored, the rows that need a look first"},
+			func(c *route.Call, _ route.None) (api.ImportRows, error) {
+				return b.ImportRows(c.Caller, c.Param("id"), c.Query("state"), int(c.Whole("offset")), int(c.Whole("limit")))
+			}),
 		route.New(route.Route{Right: bringers, Method: route.Put, Path: "/imports/:id/mapping", ID: "mapImport",
-			Repeat: route.Harmless, Summary: "Set the columns and try every row"},
+			Repeat: route.Harmless, Summary: "Set the columns, answer, correct or skip, and try every row"},
 			func(c *route.Call, in api.MappingInput) (api.Import, error) {
 				return b.CheckImport(c.Caller, c.Param("id"), in)
 			}),
@@ -67,9 +78,10 @@ func (b *Lists) routes() []route.Route {
 			Summary: "The attachments of the rows as one ZIP; tries every row again"},
 			func(c *route.Call, body io.Reader) (any, error) { return b.PutBundle(c.Caller, c.Param("id"), body) }),
 		route.New(route.Route{Right: bringers, Method: route.Post, Path: "/imports/:id/commit", ID: "commitImport",
-			Repeat: route.Harmless, Summary: "Bring all rows, or none; a long job answers while it runs"},
+			Query:  []route.Param{{Name: "trial", Kind: route.Whole, Max: 1 << 30}},
+			Repeat: route.Harmless, Summary: "Bring the rows of the last trial, or none; a long job answers while it runs"},
 			func(c *route.Call, _ route.None) (api.Import, error) {
-				return b.CommitImport(c.Context, c.Caller, c.Param("id"))
+				return b.commitTrial(c.Context, c.Caller, c.Param("id"), int(c.Whole("trial")))
 			}),
 		route.New(route.Route{Right: bringers, Method: route.Post, Path: "/imports/:id/undo", ID: "undoImport", Repeat: route.Answer,
 			Summary: "Take an import back; rows worked on since stay and are listed"},

@@ -69,8 +69,10 @@ func (b *Lists) ImportMistakes(w io.Writer, c policy.Caller, id string) error {
 		header = append(header, mistakesHeading.In(c.Lang))
 	}
 	rows := func(yield func([]sheet.Cell, error) bool) {
-		for row, err := range j.table.Rows() {
-			if !yield(j.marked(row), err) || err != nil {
+		index := 0
+		for row, err := range j.table.AllRows() {
+			row, _ = j.edits.apply(index, row)
+			if index++; row.Aside == "" && !yield(j.marked(row), err) || err != nil {
 				return
 			}
 		}

@@ -8,6 +8,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/api"
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/core/ledger"
+	"github.com/fengqiao/fengqiao/node/internal/core/records"
 	"github.com/fengqiao/fengqiao/node/internal/lib/sheet"
 	characters "github.com/fengqiao/fengqiao/search/fold"
 )
@@ -73,21 +74,38 @@ func (j *ImportJob) findStates(table *sheet.Table) error {
 	return nil
 }
 
-// stateOfRecent gives a recent row without a state the one that was answered for such rows, or counts it for the question.
-func (j *ImportJob) stateOfRecent(values map[string]any, now int64) {
+// stageInResult takes a state such as 处理中 out of the column of results.
+func (l *List) stageInResult(values map[string]any) string {
+	result := characters.Compact(records.Text(values["result"]))
+	for _, w := range l.field(columnState).Words {
+		if w.Text == result && w.Code != stageEnded && w.Text != "否" {
+			delete(values, "result")
+			return w.Code
+		}
+	}
+	return ""
+}
+
+// stateOfRecent gives a recent row without a state the one that was answered for such rows, or reports that it is to be asked about.
+func (j *ImportJob) stateOfRecent(values map[string]any, now int64) (ask bool) {
 	if len(j.list.Stages) == 0 || slices.Contains(j.mapping, columnState) || values[columnState] != nil {
-		return
+		return false
+	}
+	if stage := j.list.stageInResult(values); stage != "" {
+		values[columnState] = stage
+		return false
 	}
 	since, _ := values[columnSince].(int64)
-	if max(since, ledger.CameUp(&domain.Record{Import: j.view.ID, Open: values})) < now-recentSpan.Milliseconds() {
-		return
+	if max(since, ledger.CameUp(&domain.Record{Import: j.view.ID, Open: values})) < now-recentSpan.Milliseconds() ||
+		slices.Contains([]any{"written", "oral", "failed"}, values["outcome"]) { // A case with such an outcome is over.
+		return false
 	}
 	answer := j.answers[columnState][recentRows]
-	if slices.ContainsFunc(j.list.field(columnState).Codes, func(c domain.Code) bool { return c.Code == answer }) {
-		values[columnState] = answer
-	} else {
-		j.totals.recent++
+	if !slices.ContainsFunc(j.list.field(columnState).Codes, func(c domain.Code) bool { return c.Code == answer }) {
+		return true
 	}
+	values[columnState] = answer
+	return false
 }
 
 // askAboutRecent adds the question how recent rows stand. It is no error, so a program that does not know it can still commit.

@@ -46,6 +46,7 @@ func TestEachTrialAsksBeforeRecentRowsBecomeHistory(t *testing.T) {
 			if err != nil || len(job.Questions) != 0 || job.Totals.Open != open || c.commit(job).State != "done" {
 				t.Fatalf("%s: %+v: %v", answer, job, err)
 			}
+			c.undo(job)
 		}
 		c.bring("event", table, "近60天的 1 件") // An older program does not answer.
 	}

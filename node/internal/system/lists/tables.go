@@ -24,12 +24,14 @@ import (
 // people, stations, committees, rosters. Taking a row and giving a record
 // are inverse, so that an export can be imported again.
 type List struct {
-	id     string // of the interface
-	title  domain.Text
-	Def    *domain.Definition
-	step   *domain.Step   // that creates a row's record
-	Stages []*domain.Step // that take up what was open elsewhere
-	Fields []sheet.Field
+	id      string // of the interface
+	title   domain.Text
+	Def     *domain.Definition
+	step    *domain.Step   // that creates a row's record
+	Stages  []*domain.Step // that take up what was open elsewhere
+	Fields  []sheet.Field
+	people  []string      // keys of the fields that name accounts
+	offered *app.FeedKind // nil unless a feature enters the rows
 	// row turns converted values into input. What is wrong is told by
 	// field.
 	row func(in *intake, values map[string]any, wrong *errs.InputError) matter.Input
@@ -40,6 +42,7 @@ type List struct {
 // Lists besides the kinds of matters.
 const (
 	ListPeople     = "people"
+	ListVillages   = "villages" // An export has them among the divisions.
 	ListStations   = "stations"
 	ListCommittees = "committees"
 	ListRosters    = "rosters"
@@ -47,17 +50,21 @@ const (
 
 var masterLists = []string{ListStations, ListCommittees, ListPeople, ListRosters}
 
+// officeLists are all that hold no matters, in the order in which they need one another.
+var officeLists = append([]string{ListVillages}, masterLists...)
+
 // intake is the state of one walk over a table: what it has met so far.
 type intake struct {
-	box    *Lists
-	p      *policy.Policy
-	seen   map[string]int // key → row
-	number int            // of the row at hand
-	places *sheet.Divisions
-	mapped sheet.Mapping
-	people map[string][]string
-	bundle *Bundle    // of attachments; nil for none
-	files  []*Bundled // of the row at hand
+	box      *Lists
+	p        *policy.Policy
+	seen     map[string]int // key → row
+	number   int            // of the row at hand
+	places   *sheet.Divisions
+	villages policy.VillageNames
+	mapped   sheet.Mapping
+	people   map[string][]string
+	bundle   *Bundle    // of attachments; nil for none
+	files    []*Bundled // of the row at hand
 	// answers are what was said of words, by field; unknown are names of the
 	// row at hand that are nobody's.
 	answers map[string]map[string]string
@@ -74,7 +81,7 @@ type intake struct {
 
 func (b *Lists) newIntake(p *policy.Policy, mapped sheet.Mapping) *intake {
 	return &intake{box: b, p: p, seen: map[string]int{}, places: p.Places(), mapped: mapped, rules: p.Clone(),
-		units: map[string][]string{}}
+		units: map[string][]string{}, villages: p.VillageNames(b.Ledger.Organisation())}
 }
 
 // once refuses a value that an earlier row has.
@@ -92,11 +99,14 @@ var phoneNames = []string{"电话", "联系电话", "电话号码", "手机", "�
 // ListOf finds a list by its id. header sizes the columns of repeated
 // groups.
 func (b *Lists) ListOf(p *policy.Policy, id string, header []string) (*List, error) {
+	if l := b.feedList(p, id); l != nil {
+		return l, nil
+	}
 	kind, step := id, stepImport
 	switch id {
 	case ListPeople:
 		kind, step = records.KindAccount, "create"
-	case ListStations, ListCommittees:
+	case ListVillages, ListStations, ListCommittees:
 		kind, step = records.KindOrganisation, "create"
 	case ListRosters:
 		kind, step = records.KindShift, "plan"
@@ -113,7 +123,7 @@ func (b *Lists) ListOf(p *policy.Policy, id string, header []string) (*List, err
 	switch id {
 	case ListPeople:
 		b.peopleList(l)
-	case ListStations, ListCommittees:
+	case ListVillages, ListStations, ListCommittees:
 		b.organisationList(l)
 	case ListRosters:
 		b.rosterList(l)
@@ -146,7 +156,7 @@ func (l *List) may(c policy.Caller) bool {
 func (b *Lists) lists(c policy.Caller) []*List {
 	p := b.Ledger.Policy.Load()
 	var out []*List
-	for _, id := range append(p.TableKinds(), masterLists...) {
+	for _, id := range slices.Concat(p.TableKinds(), b.feedIDs(), officeLists) {
 		if l, err := b.ListOf(p, id, nil); err == nil && l.may(c) {
 			out = append(out, l)
 		}
@@ -307,57 +317,6 @@ func (b *Lists) personValues(r *domain.Record) (map[string]any, error) {
 	return v, err
 }
 
-// organisationList: stations and grids under the township, or mediation
-// committees. Who mediates for a committee stands in the list of people, as
-// a role held at it.
-func (b *Lists) organisationList(l *List) {
-	levels := []string{domain.LevelStation, domain.LevelGrid}
-	called := []string{"机构名称", "单位名称", "站所名称", "网格名称"}
-	l.title = domain.Text{ZH: "站办所和网格", EN: "Stations and grids"}
-	if l.id == ListCommittees {
-		levels, called = []string{domain.LevelCommittee}, []string{"机构名称", "单位名称", "调委会名称", "委员会名称"}
-		l.title = domain.Text{ZH: "调解委员会", EN: "Mediation committees"}
-	}
-	keys := []string{"code", "name"}
-	l.pick(b, "code", "代码", "编码").Required = false
-	l.pick(b, "name", called...)
-	if l.id == ListStations {
-		f := l.pick(b, "level", "类别", "类型", "级别")
-		f.Required = false
-		f.Words = []sheet.Word{{Text: "站所", Code: domain.LevelStation}}
-		f.Codes = slices.DeleteFunc(asExported(f.Codes), func(c domain.Code) bool { return !slices.Contains(levels, c.Code) })
-		l.pick(b, "grid_kind")
-		l.pick(b, "households")
-		l.pick(b, "population")
-		keys = append(keys, "level", "grid_kind", "households", "population")
-	}
-	parent := l.pick(b, "parent", "上级", "所属乡镇", "所属单位", "所属村社")
-	parent.Required = true
-	abbr := l.pick(b, "abbr", "调委会简称", "案号简称")
-	abbr.Required = l.id == ListCommittees
-	if l.id == ListCommittees {
-		l.pick(b, "specialities")
-		keys = append(keys, "specialities")
-	}
-	l.pick(b, "phone", "电话", "联系电话")
-	l.pick(b, "point")
-	l.pick(b, "aliases", "旧名称", "原名称")
-	keys = append(keys, "parent", "abbr", "phone", "aliases")
-	l.row = func(in *intake, v map[string]any, wrong *errs.InputError) matter.Input {
-		return organisationRow(in, v, levels[0], wrong)
-	}
-	l.values = func(r *domain.Record) (map[string]any, error) {
-		if r.State != "active" || !slices.Contains(levels, r.Text("level")) {
-			return nil, nil
-		}
-		v, err := b.Lookup.PlainValues(r, keys...)
-		if r.Has("point/lng") {
-			v["point"] = sheet.Point{Lng: r.Int("point/lng"), Lat: r.Int("point/lat")}
-		}
-		return v, err
-	}
-}
-
 // slotHours are the hours of the shifts as the table of slots names them;
 // reinforced duty has none of its own.
 var slotHours = map[string]struct{ start, length time.Duration }{
@@ -397,7 +356,7 @@ func (b *Lists) rosterList(l *List) {
 	l.pick(b, "leader", "带班人", "值班领导", "带班领导")
 	l.pick(b, "assigned", "值班员", "值班人", "值班人员")
 	l.pick(b, "phone", "电话", "联系电话", "值班员电话", "值班人电话")
-	l.row = rosterRow
+	l.row, l.people = rosterRow, []string{"leader", "assigned"}
 	l.values = func(r *domain.Record) (map[string]any, error) {
 		if r.State != "planned" {
 			return nil, nil
@@ -434,9 +393,7 @@ func (l *List) means(f *sheet.Field, heading string) bool {
 func rosterRow(in *intake, v map[string]any, wrong *errs.InputError) matter.Input {
 	date, slot := records.Text(v["date"]), records.Text(v["slot"])
 	in.once(wrong, "slot", date+" "+slot)
-	if in.planned(date, slot) {
-		wrong.Add("slot", "taken", "这一天的这个班次已经排过，请删去这一行", "This shift is planned already. Remove the row.")
-	}
+	in.box.checkShift(date, slot, wrong)
 	day, err := time.ParseInLocation(time.DateOnly, date, records.Local)
 	hours, known := slotHours[slot]
 	switch {
@@ -453,15 +410,18 @@ func rosterRow(in *intake, v map[string]any, wrong *errs.InputError) matter.Inpu
 	return matter.Input{Fields: v}
 }
 
-// planned reports a shift that stands in the plan.
-func (in *intake) planned(date, slot string) bool {
+// checkShift refuses a shift that stands in the plan.
+func (b *Lists) checkShift(date, slot string, wrong *errs.InputError) {
 	day, err := time.ParseInLocation(time.DateOnly, date, records.Local)
 	if err != nil {
-		return false
+		return // told by its column
 	}
-	shifts, err := roster.Of(app.New(in.box.Views)).Shifts(day.UnixMilli(), day.AddDate(0, 0, 2).UnixMilli())
-	return err == nil &&
-		slices.ContainsFunc(shifts, func(r *domain.Record) bool { return r.Text("date") == date && r.Text("slot") == slot })
+	shifts, err := roster.Of(app.New(b.Views)).Shifts(day.UnixMilli(), day.AddDate(0, 0, 2).UnixMilli())
+	if err != nil {
+		wrong.Add("slot", "unread", "读不了已有的排班，请重试", "The roster cannot be read. Try again.")
+	} else if slices.ContainsFunc(shifts, func(r *domain.Record) bool { return r.Text("date") == date && r.Text("slot") == slot }) {
+		wrong.Add("slot", "taken", "这一天的这个班次已经排过，请跳过这一行", "This shift is planned already. Skip the row.")
+	}
 }
 
 // accounts replaces login names, or names that one person alone has, by
@@ -513,7 +473,7 @@ func (in *intake) called(name string) []string {
 	if in.people == nil {
 		in.people = map[string][]string{}
 		for id, acc := range in.p.Accounts {
-			if acc.Active() {
+			if doesCasework(acc) {
 				full := in.box.Lookup.StaffName(id)
 				in.people[full] = append(in.people[full], id.String())
 			}
@@ -625,6 +585,7 @@ func (b *Lists) matterList(l *List, header []string) {
 	if l.id == records.KindMediation {
 		l.ledgerColumns()
 	}
+	l.people = people
 	l.row = func(in *intake, v map[string]any, wrong *errs.InputError) matter.Input {
 		return matterRow(in, l, v, people, wrong)
 	}
@@ -766,17 +727,11 @@ func dateAgreement(v map[string]any) {
 func matterRow(in *intake, l *List, v map[string]any, people []string, wrong *errs.InputError) matter.Input {
 	number := records.Text(v[numberColumn])
 	in.once(wrong, numberColumn, records.FoldNumber(number))
-	if number != "" && in.box.numberTaken(number) {
-		wrong.Add(
-			numberColumn,
-			"taken",
-			"编号在本机已经存在，是否重复导入？请删去这一行",
-			"The number stands in the box already. Was the file imported before? Remove the row.",
-		)
-	}
+	in.box.checkNumber(number, wrong)
 	in.files = in.attachments(v, wrong)
 	in.fillSource(l, v)
 	in.splitParties(v)
+	in.fillVillage(l, v)
 	fillRoles(v)
 	dateAgreement(v)
 	if l.id == records.KindMediation && in.mapped != nil { // A scanned dossier has no columns.
@@ -794,6 +749,16 @@ func matterRow(in *intake, l *List, v map[string]any, people []string, wrong *er
 	return matter.Input{Fields: v}
 }
 
+// fillVillage takes the village from a matter's words if the table has no column for it.
+func (in *intake) fillVillage(l *List, v map[string]any) {
+	if in.mapped == nil || len(l.Stages) == 0 || slices.Contains(in.mapped, domain.FieldVillage) || l.field(domain.FieldVillage) == nil {
+		return
+	}
+	if village := in.villages.In(records.Text(v["place"]), records.Text(v[domain.FieldTitle])); village != "" {
+		v[domain.FieldVillage] = village
+	}
+}
+
 // fillRoles gives the two sides of a dispute their roles, whatever else is
 // known of them.
 func fillRoles(v map[string]any) {
@@ -807,6 +772,13 @@ func fillRoles(v map[string]any) {
 				}
 			}
 		}
+	}
+}
+
+func (b *Lists) checkNumber(number string, wrong *errs.InputError) {
+	if number != "" && b.numberTaken(number) {
+		wrong.Add(numberColumn, "taken", "编号在本机已经存在，是否重复导入？请改正编号或跳过这一行",
+			"The number stands in the box already. Was the file imported before? Correct it or skip the row.")
 	}
 }
 

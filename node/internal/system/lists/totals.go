@@ -20,43 +20,63 @@ type totals struct {
 	rows, open, overdue int
 	unsince             int // open matters that do not say since when
 	recent              int // recent rows of which nobody has said how they stand
+	known               int // rows of a feed that the box has
 	first, last         int64
 	types, years        map[string]int
 	sums                map[string]int64 // money, by field
 }
 
-// add counts a row by the record that it will be.
-func (t *totals) add(def *domain.Definition, r *domain.Record, overdue bool) {
+// figures are what one record adds to them.
+type figures struct {
+	open, overdue, unsince, recent bool
+	at                             int64
+	types                          []string
+	sums                           map[string]int64
+}
+
+func figuresOf(def *domain.Definition, r *domain.Record) figures {
+	out := figures{open: records.IsOpen(def, r) && len(r.Steps) > 1, at: ledger.CameUp(r), types: typesOf(def, r)}
+	out.unsince = out.open && out.at == 0
+	for i := range def.Fields {
+		if f := &def.Fields[i]; f.Type == domain.TypeMoney && r.Int(f.Key) != 0 {
+			if out.sums == nil {
+				out.sums = map[string]int64{}
+			}
+			out.sums[f.Key] = r.Int(f.Key)
+		}
+	}
+	if day, err := time.ParseInLocation(time.DateOnly, r.Text("date"), records.Local); err == nil {
+		out.at = day.UnixMilli() // of a shift
+	}
+	return out
+}
+
+func (t *totals) add(f figures) {
 	if t.types == nil {
 		t.types, t.years, t.sums = map[string]int{}, map[string]int{}, map[string]int64{}
 	}
 	t.rows++
-	if records.IsOpen(def, r) && len(r.Steps) > 1 {
-		t.open++
-		if ledger.CameUp(r) == 0 {
-			t.unsince++
-		}
-	}
-	if overdue {
-		t.overdue++
-	}
-	for _, code := range typesOf(def, r) {
+	t.open += one(f.open)
+	t.overdue += one(f.overdue)
+	t.unsince += one(f.unsince)
+	t.recent += one(f.recent)
+	for _, code := range f.types {
 		t.types[code]++
 	}
-	for i := range def.Fields {
-		if f := &def.Fields[i]; f.Type == domain.TypeMoney && r.Int(f.Key) != 0 {
-			t.sums[f.Key] += r.Int(f.Key)
-		}
+	for key, fen := range f.sums {
+		t.sums[key] += fen
 	}
-	at := ledger.CameUp(r)
-	if day, err := time.ParseInLocation(time.DateOnly, r.Text("date"), records.Local); err == nil {
-		at = day.UnixMilli() // of a shift
+	if f.at != 0 {
+		t.years[time.UnixMilli(f.at).In(records.Local).Format("2006")]++
+		t.first, t.last = min(cmp.Or(t.first, f.at), f.at), max(t.last, f.at)
 	}
-	if at == 0 {
-		return
+}
+
+func one(counts bool) int {
+	if counts {
+		return 1
 	}
-	t.years[time.UnixMilli(at).In(records.Local).Format("2006")]++
-	t.first, t.last = min(cmp.Or(t.first, at), at), max(t.last, at)
+	return 0
 }
 
 // typesOf is by what records of a list are counted: matters by their type, people by
@@ -144,7 +164,7 @@ func (t *totals) view(c policy.Caller, j *ImportJob, asides []sheet.AsideRow) *a
 }
 
 // wrongRows counts the records that have mistakes, not the mistakes.
-func (j *ImportJob) wrongRows() int { return j.tried - len(j.Rows) }
+func (j *ImportJob) wrongRows() int { return j.tried - j.totals.rows }
 
 func DateText(ms int64) string {
 	if ms == 0 {

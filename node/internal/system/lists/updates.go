@@ -174,11 +174,11 @@ func (b *Lists) tryChange(in *intake, d *matter.Draft, old *domain.Record, chang
 	}
 	switch first := d.Def.Unique[0]; {
 	case errors.Is(err, errs.ErrState):
-		return errs.Wrong(first, "twice", "这一条已在台账中，内容与表中不同，而且现在不能修改。请删去这一行",
-			"The register has this entry with other values, and it cannot be changed now. Remove the row.")
+		return errs.Wrong(first, "twice", "这一条已在台账中，内容与表中不同，而且现在不能修改。请跳过这一行",
+			"The register has this entry with other values, and it cannot be changed now. Skip the row.")
 	case errors.Is(err, errs.ErrForbidden), errors.Is(err, errs.ErrNotFound):
-		return errs.Wrong(first, "twice", "这一条已在台账中，内容与表中不同，而您无权修改。请删去这一行，或请有权修改的人导入",
-			"The register has this entry with other values, and you may not change it. Remove the row, or have somebody import who may.")
+		return errs.Wrong(first, "twice", "这一条已在台账中，内容与表中不同，而您无权修改。请跳过这一行，或请有权修改的人导入",
+			"The register has this entry with other values, and you may not change it. Skip the row, or have somebody import who may.")
 	}
 	return err
 }

@@ -8,8 +8,11 @@ import (
 	"strings"
 	"time"
 
+	"golang.org/x/text/width"
+
 	"github.com/fengqiao/fengqiao/node/api"
 	"github.com/fengqiao/fengqiao/node/domain"
+	"github.com/fengqiao/fengqiao/node/internal/app"
 	"github.com/fengqiao/fengqiao/node/internal/core/diskspace"
 	"github.com/fengqiao/fengqiao/node/internal/core/localdb"
 	"github.com/fengqiao/fengqiao/node/internal/core/policy"
@@ -38,27 +41,66 @@ func (j *ImportJob) ask(field, code, word string) bool {
 
 const maxQuestions = 50
 
-// questions are the words that no field knows, those of most rows first.
-func (b *Lists) questions(c policy.Caller, p *policy.Policy, j *ImportJob) []api.ImportQuestion {
-	words := slices.Collect(maps.Keys(j.asked))
-	slices.SortFunc(words, func(x, y strangeWord) int {
-		return cmp.Or(cmp.Compare(j.asked[y], j.asked[x]), cmp.Compare(x.field, y.field), cmp.Compare(x.word, y.word))
+// questions are about the words that no field knows, those of most rows first.
+func (b *Lists) questions(c policy.Caller, p *policy.Policy, j *ImportJob, rows map[strangeWord]int) []api.ImportQuestion {
+	words := slices.SortedFunc(maps.Keys(rows), func(x, y strangeWord) int {
+		return cmp.Or(cmp.Compare(rows[y], rows[x]), cmp.Compare(x.field, y.field), cmp.Compare(x.word, y.word))
 	})
 	out := []api.ImportQuestion{}
-	for _, q := range words {
-		at := slices.Index(j.mapping, q.field)
-		if at < 0 {
-			continue
+	for _, w := range words {
+		q := api.ImportQuestion{Field: w.field, Value: w.word, Example: j.examples[w], Rows: rows[w], Answer: j.answered[w]}
+		if at := slices.Index(j.mapping, w.field); at >= 0 {
+			q.Header = j.table.Header[at]
+		} else if f := j.list.field(w.field); f != nil {
+			q.Header = f.Title.In(c.Lang)
 		}
-		if choices := b.choices(c, p, j.list, q); len(choices) > 0 {
-			asked := api.ImportQuestion{Field: q.field, Header: j.table.Header[at], Value: q.word, Rows: j.asked[q], Choices: choices}
-			out = append(out, asked)
+		if q.Choices = b.choices(c, p, j, w); len(q.Choices) > 0 {
+			out = append(out, q)
 		}
 		if len(out) == maxQuestions {
 			break
 		}
 	}
 	return out
+}
+
+// noteAnswers notes the earlier answers that a row uses, so that a wrong one can be changed.
+func (t *trial) noteAnswers(l *line) {
+	j := t.job
+	for i, key := range j.mapping {
+		if len(j.answers[key]) == 0 {
+			continue
+		}
+		if word := strings.TrimSpace(width.Fold.String(l.row.Cells[i].Text)); word != "" && j.answers[key][word] != "" {
+			j.answered[strangeWord{key, word}] = j.answers[key][word]
+		}
+	}
+	for key := range t.same {
+		j.answered[strangeWord{key, wholeTable}] = j.answers[key][wholeTable]
+	}
+}
+
+func (b *Lists) answeredQuestions(c policy.Caller, p *policy.Policy, j *ImportJob) []api.ImportQuestion {
+	words := map[strangeWord]int{}
+	for w := range j.answered {
+		words[w] = 0
+	}
+	return b.questions(c, p, j, words)
+}
+
+// offerValues lists what a person may type into the cells of each column that takes only some values.
+func (b *Lists) offerValues(c policy.Caller, p *policy.Policy, j *ImportJob) {
+	for i, key := range j.mapping {
+		f := j.list.field(key)
+		if f == nil || len(f.Codes) == 0 && f.Type != sheet.TypeOrg && !slices.Contains(j.list.people, key) && j.feed == nil {
+			continue
+		}
+		for _, choice := range b.choices(c, p, j, strangeWord{key, ""}) {
+			if choice.Value != KeptName {
+				j.view.Columns[i].Offers = append(j.view.Columns[i].Offers, choice.Title)
+			}
+		}
+	}
 }
 
 // wholeTable stands in place of a word for what every row has in common: a
@@ -92,7 +134,7 @@ func (b *Lists) missing(c policy.Caller, p *policy.Policy, j *ImportJob) []api.I
 				Field:   f.Key,
 				Header:  f.Title.In(c.Lang),
 				Rows:    j.table.RowCount,
-				Choices: b.choices(c, p, j.list, strangeWord{f.Key, j.view.File}),
+				Choices: b.choices(c, p, j, strangeWord{f.Key, j.view.File}),
 			},
 		)
 	}
@@ -100,8 +142,12 @@ func (b *Lists) missing(c policy.Caller, p *policy.Policy, j *ImportJob) []api.I
 }
 
 // choices are what a word may mean, the most alike first.
-func (b *Lists) choices(c policy.Caller, p *policy.Policy, l *List, q strangeWord) []api.ImportChoice {
+func (b *Lists) choices(c policy.Caller, p *policy.Policy, j *ImportJob, q strangeWord) []api.ImportChoice {
+	if j.feed != nil {
+		return j.feed.Choices(q.field, q.word)
+	}
 	var out []api.ImportChoice
+	l := j.list
 	f := l.field(q.field)
 	switch {
 	case f == nil:
@@ -111,21 +157,23 @@ func (b *Lists) choices(c policy.Caller, p *policy.Policy, l *List, q strangeWor
 				out = append(out, api.ImportChoice{Value: code.Code, Title: domain.Text{ZH: code.ZH, EN: code.EN}.In(c.Lang)})
 			}
 		}
+		if slices.ContainsFunc(f.Words, func(w sheet.Word) bool { return w.Text == stillMediating }) {
+			out = append(out, api.ImportChoice{Value: stillMediating, Title: domain.Text{ZH: stillMediating, EN: "Still mediating"}.In(c.Lang)})
+		}
 	case f.Type == sheet.TypeOrg || f.Type == sheet.TypeOrgs:
-		for code, o := range p.ByCode {
-			if domain.Within(p, code, b.Ledger.Organisation()) {
-				out = append(out, api.ImportChoice{Value: code, Title: o.Name})
-			}
+		for _, code := range p.Within(b.Ledger.Organisation()) {
+			out = append(out, api.ImportChoice{Value: code, Title: p.Name(code)})
 		}
 	default:
 		for _, acc := range p.Accounts {
-			if acc.Active() && acc.Username != records.BreakGlassUser {
+			if doesCasework(acc) {
 				out = append(out, api.ImportChoice{Value: acc.Username, Title: b.Lookup.StaffName(acc.ID)})
 			}
 		}
+		slices.SortFunc(out, func(x, y api.ImportChoice) int { return cmp.Compare(x.Title, y.Title) })
 	}
 	slices.SortStableFunc(out, func(x, y api.ImportChoice) int {
-		return cmp.Or(cmp.Compare(alike(y.Title, q.word), alike(x.Title, q.word)), cmp.Compare(x.Title, y.Title))
+		return cmp.Compare(alike(y.Title, q.word), alike(x.Title, q.word))
 	})
 	if q.field == "assigned" && l.field(FieldFormer) != nil {
 		out = slices.Insert(
@@ -135,6 +183,13 @@ func (b *Lists) choices(c policy.Caller, p *policy.Policy, l *List, q strangeWor
 		)
 	}
 	return out
+}
+
+// doesCasework reports whether a table can mean an account by its person's name. An administrator's login handles nothing.
+func doesCasework(acc *policy.Account) bool {
+	return acc.Active() && acc.Username != records.BreakGlassUser && !slices.ContainsFunc(acc.Grants, func(g domain.Grant) bool {
+		return domain.Excludes(g.Role, domain.RoleDutyOfficer)
+	})
 }
 
 // alike counts the characters that two names share, per character of the first.
@@ -163,8 +218,24 @@ const (
 	maxAnswers = 500                  // of a field
 )
 
-// recallWords gives what was said of the words of a list before.
-func (b *Lists) recallWords(list string) (map[string]map[string]string, error) {
+// columnWords stands in place of a field for what was said of columns.
+const columnWords = "#columns"
+
+// recallWords gives a job what was said of the words and columns of its list before.
+func (b *Lists) recallWords(j *ImportJob) error {
+	j.said = app.Said{Columns: map[string]string{}, Answers: map[string]map[string]string{}}
+	j.examples = map[strangeWord]string{}
+	if j.feed != nil {
+		j.list.Fields, j.named = j.feed.Columns()
+		return nil
+	}
+	var err error
+	j.answers, err = b.keptWords(j.list.id)
+	j.named = j.answers[columnWords]
+	return err
+}
+
+func (b *Lists) keptWords(list string) (map[string]map[string]string, error) {
 	words := map[string]map[string]string{}
 	sealed, found, err := b.Ledger.KV.Get(bucketWords, []byte(list))
 	if err != nil || !found {
@@ -177,29 +248,47 @@ func (b *Lists) recallWords(list string) (map[string]map[string]string, error) {
 	return words, json.Unmarshal(body, &words)
 }
 
-// learnWords keeps answers for this table and the next. An empty one is
-// taken back.
+// learnWords keeps answers for this table and the next. An empty one is taken back. A feed keeps its own, when it is committed.
 func (b *Lists) learnWords(j *ImportJob, answers map[string]map[string]string) error {
-	if len(answers) == 0 {
+	delete(answers, columnWords)
+	addWords(j.said.Answers, answers)
+	if len(answers) == 0 || j.feed != nil {
 		return nil
 	}
-	for field, words := range answers {
-		if j.answers[field] == nil {
-			j.answers[field] = map[string]string{}
-		}
-		maps.Copy(j.answers[field], words)
-		maps.DeleteFunc(j.answers[field], func(_, meaning string) bool { return meaning == "" })
-		if len(j.answers[field]) > maxAnswers {
-			j.answers[field] = maps.Clone(words)
-		}
+	addWords(j.answers, answers)
+	for _, words := range j.answers {
+		maps.DeleteFunc(words, func(_, meaning string) bool { return meaning == "" })
 	}
-	lasting := map[string]map[string]string{}
-	for field, words := range j.answers {
-		lasting[field] = maps.Clone(words)
-		delete(lasting[field], wholeTable) // the next table may be another committee's
+	return b.keepWords(j, nil)
+}
+
+// addWords begins a field's words anew if they become too many.
+func addWords(to, more map[string]map[string]string) {
+	for field, words := range more {
+		if to[field] == nil || len(to[field])+len(words) > maxAnswers {
+			to[field] = map[string]string{}
+		}
+		maps.Copy(to[field], words)
 	}
-	delete(lasting[columnState], recentRows)
-	body, err := json.Marshal(lasting)
+}
+
+// keepWords adds a job's answers, and the columns that are given, to what is kept for its list.
+func (b *Lists) keepWords(j *ImportJob, columns map[string]string) error {
+	if len(j.said.Answers)+len(columns) == 0 {
+		return nil
+	}
+	kept, err := b.keptWords(j.list.id)
+	if err != nil {
+		return err
+	}
+	addWords(kept, j.said.Answers)
+	addWords(kept, map[string]map[string]string{columnWords: columns})
+	for field, words := range kept {
+		maps.DeleteFunc(words, func(word, meaning string) bool { // The next table may be another committee's.
+			return word == wholeTable || word == recentRows || meaning == "" && field != columnWords
+		})
+	}
+	body, err := json.Marshal(kept)
 	if err != nil {
 		return err
 	}

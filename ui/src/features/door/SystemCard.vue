@@ -93,7 +93,7 @@ const renew = () => change(async () => emit('key', await api.post('/systems/{id}
       </el-popconfirm>
       <small class="soft num">{{ t('until') }} {{ s.until }}</small>
     </p>
-    <TicketMapper v-if="mapsTickets" :system="system" :tick="tick" @close="mapsTickets = false" @saved="emit('changed')" />
+    <TicketMapper v-if="mapsTickets" :system="system" @close="mapsTickets = false; emit('changed')" />
     <SignalMapping v-if="mapsSignals" :system="system" :tick="tick" @saved="emit('changed')" @close="mapsSignals = false" />
     <UseLog v-if="logged" :id="system.id" :tick="tick" />
     <p v-if="problem" class="error" role="alert">{{ problem }}</p>

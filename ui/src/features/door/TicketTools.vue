@@ -1,10 +1,10 @@
 <script setup lang="ts">
-// The buttons of the view of hotline tickets: one set for each hotline that is connected.
+// The buttons of the view of hotline tickets: one set for each hotline that is connected. Without any, files come by hand.
 import { computed } from 'vue'
 import { api } from '../../shared/api'
 import { useResource } from '../../shared/resource'
 import HotlineButtons from './HotlineButtons.vue'
-import { t } from './words'
+import TicketUpload from './TicketUpload.vue'
 
 const emit = defineEmits<{ done: [] }>()
 const { data, problem } = useResource(() => api.get('/systems'))
@@ -14,6 +14,6 @@ const hotlines = computed(() => (data.value?.items ?? [])
 
 <template>
   <span v-if="problem" class="red small" role="alert">{{ problem }}</span>
-  <span v-else-if="data && !hotlines.length" class="soft small">{{ t('noHotline') }}</span>
+  <TicketUpload v-else-if="data && !hotlines.length" @imported="emit('done')" />
   <HotlineButtons v-for="s in hotlines" :key="s.id" :system="s" :named="hotlines.length > 1" @imported="emit('done')" />
 </template>

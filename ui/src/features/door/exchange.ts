@@ -9,11 +9,6 @@ type Schemas = components['schemas']
 
 export const ticketFiles = '.csv,.txt,.xlsx'
 
-export function importTickets(id: string, picked: File) {
-  const file = { data: picked, type: 'application/octet-stream' }
-  return api.post('/systems/{id}/tickets', { path: { id }, query: { name: picked.name }, file })
-}
-
 export const summary = (b: Schemas['TicketBatch']) => t('batch', { new: b.new, added: b.added, same: b.same, refused: b.refused })
 
 /** The outbox of a system. `decide` and `workbook` resolve to true if they succeeded; otherwise `problem` says why not. */

@@ -1,11 +1,11 @@
 <script setup lang="ts">
-// A table from elsewhere: upload, map the columns, try every row, bring
-// all or none, take back.
-import { computed, onBeforeUnmount, ref } from 'vue'
+// A table from elsewhere: upload it, check the trial, import, take back.
+import { computed, ref } from 'vue'
 import { useRoute } from 'vue-router'
 import FilePick from '../../forms/FilePick.vue'
-import ImportErrors from '../../forms/ImportErrors.vue'
-import ImportMapping from '../../forms/ImportMapping.vue'
+import ImportCommit from '../../forms/imports/ImportCommit.vue'
+import ImportTrial from '../../forms/imports/ImportTrial.vue'
+import { asFile, useTrial } from '../../forms/imports/trial'
 import DataTable from '../../kit/DataTable.vue'
 import EmptyState from '../../kit/EmptyState.vue'
 import LoadState from '../../kit/LoadState.vue'
@@ -14,13 +14,10 @@ import type { Column } from '../../kit/table'
 import MatterTable from '../../list/MatterTable.vue'
 import { api, download } from '../../shared/api'
 import { dateTime } from '../../shared/i18n'
-import { useResource, useTask } from '../../shared/resource'
+import { useResource } from '../../shared/resource'
 import { useSession } from '../../shared/stores/session'
-import type { Import, MappingInput } from '../../shared/types'
+import type { Import } from '../../shared/types'
 import FirstPasswords from './FirstPasswords.vue'
-import ImportQuestions from './ImportQuestions.vue'
-import ImportScans from './ImportScans.vue'
-import ImportTotals from './ImportTotals.vue'
 import MoveIn from './MoveIn.vue'
 import ScanProgress from './ScanProgress.vue'
 import WaitingDossiers from './WaitingDossiers.vue'
@@ -30,56 +27,17 @@ const { data, problem: failed, trace, load } = useResource(() => api.get('/impor
 const kind = ref(String(useRoute().query.kind ?? '')) // a page may send people here for its list
 const chosen = computed({ get: () => kind.value || data.value?.kinds[0]?.id || '', set: (k) => { kind.value = k } })
 const seesMatters = useSession().has('duty_officer', 'leader', 'justice_officer', 'petition_officer', 'county_officer')
-const job = ref<Import | null>(null)
-const { busy, problem, run } = useTask()
-// How many of the four stages are behind a job.
-const stages: Partial<Record<Import['state'], number>> = { mapping: 1, checked: 3, running: 3, done: 4 }
-const at = computed(() => (job.value && stages[job.value.state]) ?? 0)
+const trial = useTrial(load)
+const { job, open, busy, problem, run } = trial
 
-const begin = ([f]: File[]) => run(async () => {
-  const query = { kind: chosen.value, name: f.name }
-  job.value = null
-  job.value = await api.post('/imports', { query, file: { data: f, type: 'application/octet-stream' } })
-  await map({}).finally(load)
-})
-/** map tries every row. Where it cannot, for want of a column, the mapping
- *  that the box holds is shown, to be completed. */
-async function map(columns: Record<string, string>, more: Pick<MappingInput, 'answers' | 'skip_hidden'> = {}) {
-  const path = { id: job.value!.id }
-  try {
-    job.value = await api.put('/imports/{id}/mapping', { path, body: { columns, ...more } })
-  } catch (e) {
-    job.value = await api.get('/imports/{id}', { path })
-    throw e
-  }
+function begin([picked]: File[]) {
+  const { query, file } = asFile(picked)
+  return trial.begin(() => api.post('/imports', { query: { ...query, kind: chosen.value }, file }))
 }
-const remap = (columns: Record<string, string>) => run(() => map(columns))
-const answer = (answers: MappingInput['answers']) => run(() => map({}, { answers }))
-const skipHidden = (skip_hidden: boolean) => run(() => map({}, { skip_hidden }))
 const template = () => run(() => download(`/imports/template?kind=${encodeURIComponent(chosen.value)}`))
-const open = computed(() => job.value?.state === 'mapping' || job.value?.state === 'checked')
-const read = async (id: string) => { job.value = await api.get('/imports/{id}', { path: { id } }) }
-const goOn = (id: string) => run(() => read(id))
-const commit = () => run(async () => {
-  job.value = await api.post('/imports/{id}/commit', { path: { id: job.value!.id } })
-  await follow()
-})
-const undo = (id: string) => run(async () => {
-  job.value = await api.post('/imports/{id}/undo', { path: { id } })
-  await follow()
-})
-
-// A long job answers while it runs; its progress is asked for.
-const pause = 500
-let leaving = false
-onBeforeUnmount(() => { leaving = true })
-async function follow() {
-  while (job.value?.state === 'running' && !leaving) {
-    await new Promise((r) => setTimeout(r, pause))
-    job.value = await api.get('/imports/{id}', { path: { id: job.value.id } })
-  }
-  await load()
-}
+const goOn = (id: string) => trial.begin(() => api.get('/imports/{id}', { path: { id } }))
+const undo = (id: string) => trial.begin(() => api.post('/imports/{id}/undo', { path: { id } }))
+const leftOut = computed(() => job.value?.totals?.out.map((out) => `${out.title} ${out.count}`).join(t('mark.and')))
 const percent = computed(() => (job.value?.rows ? Math.round((job.value.done / job.value.rows) * 100) : 0))
 const columns = computed<Column<Import>[]>(() => [
   { id: 'when', title: t('duty.when'), text: (i) => dateTime(i.created_at) },
@@ -96,12 +54,6 @@ const columns = computed<Column<Import>[]>(() => [
   <div v-if="!data" class="card"><LoadState :problem="failed" :trace="trace" @retry="load" /></div>
   <div v-else class="imports">
     <section class="card" data-form>
-      <el-steps :active="at" finish-status="success" simple>
-        <el-step :title="t('import.step1')" />
-        <el-step :title="t('import.step2')" />
-        <el-step :title="t('import.step3')" />
-        <el-step :title="t('import.step4')" />
-      </el-steps>
       <div class="row start">
         <el-select v-model="chosen" class="kind" :aria-label="t('form.kind')">
           <el-option v-for="k in data.kinds" :key="k.id" :value="k.id" :label="k.title" />
@@ -114,34 +66,18 @@ const columns = computed<Column<Import>[]>(() => [
       <p v-if="problem" class="error" role="alert">{{ problem }}</p>
       <template v-if="job">
         <h2>{{ job.file }} · {{ job.title }} · {{ t('import.rows', { n: job.rows }) }} · {{ t(`import.${job.state}` as Key) }}</h2>
-        <ImportQuestions v-if="open && job.questions?.length" :questions="job.questions" :busy="busy" @answer="answer" />
-        <ImportMapping v-if="open" :job="job" @map="remap" />
-        <ImportScans v-if="open" :job="job" :busy="busy" :run="run" :refresh="() => read(job!.id)" />
-        <el-checkbox
-          v-if="open && job.hidden"
-          :model-value="job.skip_hidden ?? false"
-          :disabled="busy"
-          @change="(v: unknown) => skipHidden(v === true)"
-        >
-          {{ t('import.hidden', { n: job.hidden }) }}
-        </el-checkbox>
-        <details v-if="job.asides?.length">
-          <summary>{{ t('import.asides', { n: job.asides.length }) }}</summary>
-          <ul>
-            <li v-for="a in job.asides" :key="`${a.sheet} ${a.row}`">
-              {{ a.sheet }} {{ t('import.aside', { r: a.row, why: a.why }) }}
-              <span class="soft">{{ a.text }}</span>
-            </li>
-          </ul>
-        </details>
-        <ImportErrors v-if="job.error_count" :job="job" />
-        <p v-for="note in job.notes" :key="note" class="note">{{ note }}</p>
-        <ImportTotals v-if="job.totals && open" :totals="job.totals" />
-        <el-progress v-if="job.state === 'running'" :percentage="percent" :aria-label="t('import.running')" />
-        <p v-if="job.state === 'checked' && !job.questions?.length" class="row">
-          <b class="green">✓ {{ t('import.right') }}</b>
-          <button type="button" class="btn main" :disabled="busy" @click="commit">{{ t('import.commit', { n: job.rows }) }}</button>
-        </p>
+        <template v-if="open">
+          <ImportTrial :trial="trial" />
+          <p class="row commit"><ImportCommit :trial="trial" /></p>
+        </template>
+        <el-progress v-else-if="job.state === 'running'" :percentage="percent" :aria-label="t('import.running')" />
+        <template v-else-if="job.state !== 'undone'">
+          <p v-for="note in job.live ? job.notes : []" :key="note" class="note">{{ note }}</p>
+          <p v-if="job.state === 'done' && leftOut" class="note">{{ t('import.leftOut', { rows: leftOut }) }}</p>
+          <p v-for="(e, i) in job.errors" :key="i" :class="job.state === 'failed' ? 'error' : 'soft small'">
+            {{ e.sheet }} {{ e.row ? t('import.aside', { r: e.row, why: e.message }) : e.message }}
+          </p>
+        </template>
         <FirstPasswords v-if="job.first_passwords?.length" :people="job.first_passwords" />
         <template v-if="job.touched?.length">
           <p class="note">{{ t('import.touched') }}</p>
@@ -187,4 +123,5 @@ const columns = computed<Column<Import>[]>(() => [
 <style scoped>
 .imports, .imports > section { display: grid; grid-template-columns: minmax(0, 1fr); gap: var(--gap); }
 .kind { width: 200px; }
+.commit { position: sticky; bottom: 0; z-index: 3; padding: 8px 0; background: var(--card); }
 </style>

@@ -3,26 +3,26 @@
 // figures, and only then written, list by list.
 import { computed, onBeforeUnmount, ref } from 'vue'
 import FilePick from '../../forms/FilePick.vue'
-import ImportErrors from '../../forms/ImportErrors.vue'
-import ImportMapping from '../../forms/ImportMapping.vue'
+import ImportTotals from '../../forms/imports/ImportTotals.vue'
+import ImportTrial from '../../forms/imports/ImportTrial.vue'
+import { asFile, useTrial } from '../../forms/imports/trial'
 import DataTable from '../../kit/DataTable.vue'
 import type { Column } from '../../kit/table'
 import { api, sentence } from '../../shared/api'
-import { useResource, useTask } from '../../shared/resource'
-import type { Import, MappingInput, MoveIn } from '../../shared/types'
+import { useResource } from '../../shared/resource'
+import type { Import, MoveIn } from '../../shared/types'
 import FirstPasswords from './FirstPasswords.vue'
-import ImportQuestions from './ImportQuestions.vue'
-import ImportScans from './ImportScans.vue'
-import ImportTotals from './ImportTotals.vue'
 import { t, type Key } from './words'
 
 type List = MoveIn['lists'][number]
 const emit = defineEmits<{ brought: [] }>()
 const { data: move } = useResource(() => api.get('/movein'))
-const { busy, problem, run } = useTask()
+const check = async () => { move.value = await api.post('/movein/check') }
+const trial = useTrial(check) // The lists behind one may build on it.
+const { job, open, busy, problem, run, say } = trial
 const lists = computed(() => move.value?.lists ?? [])
 const ready = computed(() => lists.value.filter((l) => l.mine && l.state === 'checked'))
-const asking = computed(() => ready.value.find((l) => l.questions > 0))
+const asking = computed(() => ready.value.find((l) => l.questions > 0 && !l.errors && l.kind !== 'tickets'))
 const editable = (l: List) => l.legible && (l.state === 'mapping' || l.state === 'checked')
 
 // Each file goes by itself, so that a wrong one keeps no other out.
@@ -30,7 +30,7 @@ const add = (files: File[]) => run(async () => {
   const refused: string[] = []
   for (const f of files) {
     try {
-      move.value = await api.post('/movein', { query: { name: f.name }, file: { data: f, type: 'application/octet-stream' } })
+      move.value = await api.post('/movein', asFile(f))
     } catch (e) {
       refused.push(`${f.name}${t('mark.colon')}${sentence(e)}`)
     }
@@ -38,7 +38,6 @@ const add = (files: File[]) => run(async () => {
   await check()
   if (refused.length) throw new Error(refused.join(t('mark.also')))
 })
-const check = async () => { move.value = await api.post('/movein/check') }
 const choose = (l: List, kind: string) => run(async () => {
   move.value = await api.put('/movein/{id}', { path: { id: l.id }, body: { kind } })
   job.value = null
@@ -53,20 +52,10 @@ const forget = () => run(async () => {
 // The list that is looked into; of what was brought the totals stay.
 const seen = ref('')
 const shown = computed(() => lists.value.find((l) => l.id === seen.value))
-const job = ref<Import | null>(null)
 const look = (l: List) => run(async () => {
   job.value = editable(l) ? await api.get('/imports/{id}', { path: { id: l.id } }) : null
   seen.value = l.id
 })
-async function map(columns: Record<string, string>, answers?: MappingInput['answers']) {
-  const path = { id: job.value!.id }
-  try {
-    job.value = await api.put('/imports/{id}/mapping', { path, body: { columns, answers } })
-  } finally {
-    await check() // the lists behind it may build on it
-  }
-}
-const remap = (...args: Parameters<typeof map>) => run(() => map(...args))
 
 const pause = 500
 let leaving = false
@@ -165,14 +154,17 @@ const columns = computed<Column<List>[]>(() => [
     <FirstPasswords v-if="passwords.length" :people="passwords" />
     <section v-if="shown" class="look">
       <h3>{{ shown.file }} {{ shown.sheet }} · {{ shown.title }}</h3>
-      <p v-if="shown.problem" class="error">{{ shown.problem }}</p>
-      <ImportTotals v-if="shown.totals" :totals="shown.totals" />
-      <p v-for="note in shown.notes" :key="note" class="note">{{ note }}</p>
-      <template v-if="job">
-        <ImportQuestions v-if="job.questions?.length" :questions="job.questions" :busy="busy" @answer="(answers) => remap({}, answers)" />
-        <ImportErrors v-if="job.error_count" :job="job" />
-        <ImportMapping :job="job" @map="(columns) => remap(columns)" />
-        <ImportScans :job="job" :busy="busy" :run="run" :refresh="() => map({})" />
+      <template v-if="open">
+        <ImportTrial :trial="trial" />
+        <label v-if="job?.counts?.wrong">
+          <input type="checkbox" :checked="job.skip_wrong" :disabled="busy" @change="say({ skip_wrong: !job.skip_wrong })">
+          {{ t('move.skipWrong', { n: job.counts.wrong }) }}
+        </label>
+      </template>
+      <template v-else>
+        <p v-if="shown.problem" class="error">{{ shown.problem }}</p>
+        <ImportTotals v-if="shown.totals" :totals="shown.totals" />
+        <p v-for="note in shown.notes" :key="note" class="note">{{ note }}</p>
       </template>
     </section>
   </section>

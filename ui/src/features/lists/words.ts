@@ -4,12 +4,11 @@ export type Key = Parameters<typeof t>[0]
 export const t = dictionary({
   'import.title': { zh: '导入', en: 'Import' },
   'import.hint': {
-    zh: '支持 XLSX 和 CSV（UTF-8、GBK）。用 Excel 或 WPS 改过的表请存为 XLSX：CSV 会丢失长号码。有一处错误就一行也不写入，导入后可以撤销。已办结的作为历史；写明在办的接着办理，按原受理日期计时。',
-    en:
-      'XLSX and CSV (UTF-8, GBK). Save what you edit in Excel or WPS as XLSX: a CSV loses long numbers. One error and ' +
-      'nothing is written; an import can be taken back. Ended matters are history; open ones go on, their time counts from ' +
-      'the day on which they were accepted.',
+    zh: '办公室现成的 XLSX、CSV 表都可以直接导入。先试导，看到的就是将要存入的；错的格子当场改，导入后可以撤销。',
+    en: 'Import your XLSX and CSV sheets as they are. A trial shows what will be stored, and you correct cells right there.',
   },
+  'import.leftOut': { zh: '没有导入的行：{rows}', en: 'Rows that were not imported: {rows}' },
+  'move.skipWrong': { zh: '跳过有错误的 {n} 行，导入其余的', en: 'Import it without its {n} wrong {n|row|rows}' },
   'import.law': {
     zh: '法律法规可以直接选公布的 Word（DOCX）或 TXT 文件，自动分成条文，全县各乡镇都能查到。',
     en: 'A law can be imported as it was published, in DOCX or TXT. It is cut into articles, which every township finds.',
@@ -18,8 +17,6 @@ export const t = dictionary({
   'import.event': { zh: '事件', en: 'Events' },
   'import.file': { zh: '选择文件', en: 'File' },
   'import.sample': { zh: '示例', en: 'Sample' },
-  'import.right': { zh: '全部行检查通过', en: 'Every row is right' },
-  'import.commit': { zh: '导入 {n} 行', en: 'Import {n} {n|row|rows}' },
   'import.touched': { zh: '以下事项导入后已有人办理，予以保留：', en: 'These were worked on since and stay:' },
   'reading.title': { zh: '扫描件识别', en: 'Reading scans' },
   'reading.progress': { zh: '已处理 {done} 份、{pages} 页，还有 {left} 份。', en: 'Files done: {done}. Pages: {pages}. Files left: {left}.' },
@@ -41,26 +38,8 @@ export const t = dictionary({
   'import.none': { zh: '还没有导入记录', en: 'No imports yet' },
   'import.password': { zh: '初始密码', en: 'First password' },
   'import.passwords': { zh: '新账号的初始密码只显示这一次，请抄下后分别交给本人：', en: 'First passwords are shown this once. Hand each to its owner:' },
-  'import.step1': { zh: '选择文件', en: 'Choose a file' },
-  'import.step2': { zh: '核对列', en: 'Map the columns' },
-  'import.step3': { zh: '试导入', en: 'Dry run' },
-  'import.step4': { zh: '写入', en: 'Commit' },
   'import.undoAsk': { zh: '撤销这次导入的 {n} 行？', en: 'Take back the {n} {n|row|rows} of this import?' },
-  'import.asks': { zh: '表中的这些写法指什么？', en: 'What do these words of the table mean?' },
-  'import.ask': { zh: '“{word}”（{column}，{n} 行）', en: '"{word}" ({column}, {n} {n|row|rows})' },
-  'import.askRecent': { zh: '近60天的 {n} 件没有写办理状态，它们现在是：', en: 'Matters of the last 60 days without a state: {n}. Treat them as:' },
-  'import.askAll': { zh: '表中没有“{column}”这一列，整张表都是：', en: 'The table has no column "{column}". For all of it:' },
-  'import.choose': { zh: '选一项，整列都按此登记', en: 'Choose once for the whole column' },
   'import.template': { zh: '下载模板', en: 'Download a template' },
-  'import.hidden': { zh: '不导入表格中隐藏的 {n} 行', en: 'Leave out the {n} {n|row|rows} that the table hides' },
-  'import.asides': { zh: '{n} 行不是记录，不导入', en: 'Rows left out as not being records: {n}' },
-  'import.scans': { zh: '选择扫描件（ZIP）', en: 'Choose scans (ZIP)' },
-  'import.scansHint': {
-    zh: '“附件”一列写着文件名或文件夹名：请把扫描件压缩成一个 ZIP 上传',
-    en: 'The column of attachments names files or folders: pack them as one ZIP.',
-  },
-  'import.scansUsed': { zh: '{all} 个文件，用到 {n} 个', en: '{all} {all|file|files}, {n} of them used' },
-  'import.scansUnused': { zh: '表中没有写到：', en: 'Named by no row: ' },
   'import.working': { zh: '正在处理…', en: 'Working…' },
   'move.title': { zh: '整体迁入', en: 'Move in' },
   'move.hint': {
@@ -87,10 +66,6 @@ export const t = dictionary({
     en: 'Do the totals agree with the old system? Each list comes in whole or not at all, and can be taken back.',
   },
   'move.compare': { zh: '请先把各清单的总数与原系统对照', en: 'Compare the totals of each list with the old system first' },
-  'move.standing': { zh: '办理状态', en: 'State' },
-  'move.types': { zh: '类别', en: 'Types' },
-  'move.years': { zh: '年度', en: 'Years' },
-  'move.sum': { zh: '合计（元）', en: 'Sum (yuan)' },
   'dossiers.title': { zh: '导入扫描卷宗（不用表格）', en: 'Scanned dossiers without a table' },
   'dossiers.hint': {
     zh: '选一个文件夹，里面每个文件或子文件夹是一卷调解卷宗（PDF、TIFF、JPEG、PNG）。本机识别前几页的印刷文字，填好编号、当事人、日期和类别，由您对照图像确认。手写的内容要自己填。',

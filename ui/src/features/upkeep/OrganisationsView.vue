@@ -103,6 +103,7 @@ const importList = () => run(async () => {
       @input="(w: string) => treeView?.filter(w)"
     />
     <button type="button" class="btn main" @click="make">＋ {{ t('org.new') }}</button>
+    <RouterLink class="btn" :to="{ path: '/import', query: { kind: 'villages' } }">{{ t('org.importVillages') }}</RouterLink>
     <FilePick :disabled="busy" :text="t('admin.importDivisions')" @pick="pick" />
   </PageHead>
   <p v-if="problem" class="error" role="alert">{{ problem }}</p>

@@ -5,8 +5,8 @@ export const t = dictionary({
   'admin.reads': { zh: '查阅与登录', en: 'Reads and sign-ins' },
   'admin.writes': { zh: '办理记录', en: 'Writes' },
   'admin.divisionsFile': {
-    zh: '逐个新建即可。也可以向县统计局或民政局要区划代码表（CSV 或 XLSX），一次导入',
-    en: 'Add them one by one, or import the list of division codes (CSV or XLSX) from the county’s statistics bureau',
+    zh: '可以逐个新建，或导入办公室现成的村名单。县统计局或民政局的区划代码表也能导入',
+    en: 'Add them one by one, or import your own list of villages, or the county’s list of division codes',
   },
   'admin.divisionsDone': { zh: '导入完成：新增 {n}，变更 {c}，未变 {s}', en: 'Imported: {n} new, {c} changed, {s} the same' },
   'admin.divisionsWill': { zh: '将新增 {n}，变更 {c}，未变 {s}', en: 'Will bring {n} new, {c} changed, {s} the same' },
@@ -99,6 +99,7 @@ export const t = dictionary({
   'admin.calendarDone': { zh: '已保存，所有时限按新日历计算', en: 'Saved. Every deadline follows the new calendar.' },
   'admin.checks': { zh: '自检', en: 'Checks' },
   'admin.fields': { zh: '字段', en: 'Fields' },
+  'org.importVillages': { zh: '导入村名单', en: 'Import villages' },
   'admin.importDivisions': { zh: '导入区划表', en: 'Import divisions' },
   'admin.importYear': { zh: '导入年度文件', en: 'Import a year' },
   'admin.kindsHint': {

@@ -11,23 +11,23 @@ const yuan = (fen: number) => (fen / 100).toLocaleString('zh-CN', { minimumFract
 <template>
   <dl class="totals">
     <template v-if="totals.open + totals.ended">
-      <dt>{{ t('move.standing') }}</dt>
-      <dd>{{ t('move.open') }} <b class="num">{{ totals.open }}</b> · {{ t('move.ended') }} <b class="num">{{ totals.ended }}</b></dd>
+      <dt>{{ t('totals.standing') }}</dt>
+      <dd>{{ t('totals.open') }} <b class="num">{{ totals.open }}</b> · {{ t('totals.ended') }} <b class="num">{{ totals.ended }}</b></dd>
     </template>
     <template v-if="totals.types.length">
-      <dt>{{ t('move.types') }}</dt>
+      <dt>{{ t('totals.types') }}</dt>
       <dd><span v-for="c in totals.types" :key="c.title">{{ c.title }} <b class="num">{{ c.count }}</b></span></dd>
     </template>
     <template v-if="totals.years.length">
-      <dt>{{ t('move.years') }}</dt>
+      <dt>{{ t('totals.years') }}</dt>
       <dd><span v-for="c in totals.years" :key="c.title">{{ c.title }} <b class="num">{{ c.count }}</b></span></dd>
     </template>
     <template v-for="s in totals.sums" :key="s.title">
       <dt>{{ s.title }}</dt>
-      <dd>{{ t('move.sum') }} <b class="num">{{ yuan(s.sum) }}</b></dd>
+      <dd>{{ t('totals.sum') }} <b class="num">{{ yuan(s.sum) }}</b></dd>
     </template>
     <template v-if="totals.out.length">
-      <dt>{{ t('move.out') }}</dt>
+      <dt>{{ t('totals.out') }}</dt>
       <dd><span v-for="c in totals.out" :key="c.title">{{ c.title }} <b class="num">{{ c.count }}</b></span></dd>
     </template>
   </dl>

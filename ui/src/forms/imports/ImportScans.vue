@@ -2,7 +2,7 @@
 // The scans that a list names in its column of attachments come beside it, as
 // one ZIP.
 import { computed } from 'vue'
-import FilePick from '../../forms/FilePick.vue'
+import FilePick from '../FilePick.vue'
 import { api } from '../../shared/api'
 import { useTask } from '../../shared/resource'
 import type { Import } from '../../shared/types'
@@ -22,7 +22,7 @@ const bring = ([f]: File[]) => props.run(async () => {
   <section v-if="named" class="scans" :aria-label="t('import.scans')">
     <p class="row">
       <FilePick accept=".zip" :disabled="busy" :text="t('import.scans')" @pick="bring" />
-      <span v-if="sending" class="soft" role="status">{{ t('import.working') }}</span>
+      <span v-if="sending" class="soft" role="status">{{ t('trial.working') }}</span>
       <span v-else-if="job.files">{{ t('import.scansUsed', { n: job.files.used, all: job.files.count }) }}</span>
       <span v-else class="soft">{{ t('import.scansHint') }}</span>
     </p>
