@@ -23,8 +23,8 @@ var systemRoutes = map[string]struct {
 	ids      string
 }{
 	"lists": {func(core *view.Views) { lists.New(core) }, `
-		listImports beginImport getImportTemplate getImport getImportMistakes mapImport putImportFiles commitImport undoImport getMoveIn
-		addToMoveIn checkMoveIn chooseMoveInList commitMoveIn forgetMoveIn importDivisions`},
+		listImports beginImport getImportTemplate getImport listImportRows getImportMistakes mapImport putImportFiles commitImport undoImport
+		getMoveIn addToMoveIn checkMoveIn chooseMoveInList commitMoveIn forgetMoveIn importDivisions`},
 	"people": {func(core *view.Views) { people.New(core) }, `
 		listAccounts createAccount setGrants disableAccount enableAccount unlockAccount signOutAccount passwordAccount proposeUsername
 		amendAccount getSlipAddress getSignInWays putSignInWays trySignIn getSignInRules putSignInRules getSecondFactor

@@ -21,6 +21,11 @@ response-required-property-removed-with-deprecation err
 response-property-enum-value-added err
 `
 
+// announced are the breaks whose upgrade steps stand in the changelog.
+const announced = `POST /systems/{id}/tickets/preview api path removed without deprecation
+POST /systems/{id}/tickets/sample api path removed without deprecation
+`
+
 // TestOpenAPIKeepsTheBaseline: whoever wrote a program for the baseline can use it with today's box.
 func TestOpenAPIKeepsTheBaseline(t *testing.T) {
 	t.Parallel()
@@ -30,7 +35,8 @@ func TestOpenAPIKeepsTheBaseline(t *testing.T) {
 	}
 	old, today := filepath.Join(dir, "testdata", "openapi-"+released.Baseline+".json"), filepath.Join(dir, "openapi.json")
 	out, err := exec.Command("go", "tool", "-C", "../../oasdiff", "oasdiff", "breaking", "--format", "singleline", "--fail-on", "WARN",
-		"--severity-levels", boxtest.WriteFile(t, "severities", severities), old, today).CombinedOutput()
+		"--severity-levels", boxtest.WriteFile(t, "severities", severities), "--err-ignore", boxtest.WriteFile(t, "announced", announced),
+		old, today).CombinedOutput()
 	if err != nil {
 		t.Errorf("the HTTP API of the baseline is no longer whole: %v\n%s", err, out)
 	}

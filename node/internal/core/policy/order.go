@@ -35,11 +35,12 @@ func (p *Policy) pathTo(code string) []*Organisation {
 
 // listedUnder is an organisation's parent. A merged one hangs below its successor, but keeps the place in lists that it had.
 func (o *Organisation) listedUnder() string {
-	if o.Parent == o.closure.successor {
-		for _, e := range slices.Backward(o.renamings) {
-			if former := records.Text(e.Was["parent"]); former != "" {
-				return former
-			}
+	parent := o.Parent
+	for _, e := range slices.Backward(o.renamings) { // It has moved on if its successor was merged too.
+		if former := records.Text(e.Was["parent"]); former != "" && parent == o.closure.successor {
+			return former
+		} else if former != "" {
+			parent = former
 		}
 	}
 	return o.Parent

@@ -254,7 +254,7 @@ func (r *reader) ticketOf(l layout, row sheet.Row) *ticket {
 	t.runningNumber = t.heading[keyNumber] == "编号" && shortNumber.MatchString(t.text[keyNumber])
 	switch number := t.text[keyNumber]; {
 	case t.wrong != nil:
-	case !anyNumber.MatchString(number) || len([]rune(number)) > 60:
+	case number == "" || l.table.Format == sheet.CSV && !anyNumber.MatchString(number) || len([]rune(number)) > 60:
 		t.refuse(slices.Index(l.keys, keyNumber)+1, "缺少工单编号（含字母或数字，最多 60 字）",
 			"The number is missing. It has letters or digits, and at most 60 characters.")
 	case t.text[keyContent] == "":

@@ -152,7 +152,7 @@ func (d doorway) petitions() {
 	}
 }
 
-// folder: files are taken when they rest, and answers are laid beside them.
+// folder: files are taken when they rest, a row with an unclear time waits, and answers are laid beside them.
 func (d doorway) folder() {
 	dir := d.TempDir()
 	m := d.connect(values{"may": []string{"tickets"}, "source": "superior", "folder": dir, "sends": "answers"})
@@ -171,7 +171,7 @@ func (d doorway) folder() {
 		return len(has("*.csv")) == 0
 	})
 	again := m.file(ticketFile)
-	if again.String() != "0 0 2 0" || len(has("refused/*other.csv")) != 1 || len(has("*.doc")) != 1 {
+	if again.String() != "1 0 1 0" || len(has("refused/*.csv")) != 2 || len(has("*.doc")) != 1 {
 		d.Fatalf("%v %v", again, has("*/*"))
 	}
 	d.resolve(again.Rows[0].ID, "=已清运")

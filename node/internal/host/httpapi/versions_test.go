@@ -21,7 +21,7 @@ var unversioned = map[string][]string{
 	"it makes something new": {"createAccount", "createOrganisation", "createDisplay", "createSystem", "createCountyToken",
 		"createCountyCode", "foundCounty", "joinCounty", "attachFile", "addWaitingDossiers", "pairWindow", "planUpgrade"},
 	"it changes no setting": {"proposeUsername", "exportAudit", "searchAudit", "reviewAuditWeek", "readHolidayNotice", "tryGateway",
-		"trySignIn", "previewSignals", "previewTickets", "uploadTicketSample", "readWindowStick"},
+		"trySignIn", "previewSignals", "mapTickets", "readWindowStick"},
 	"it states one choice and carries no other value along": {"disableAccount", "switchCountySyslog", "switchCountyBaseMap",
 		"switchCountyClock", "switchCountyGateway", "switchCountySignIn", "switchCountyWindow", "setCountyVote", "raiseLevel",
 		"removeCountyBox", "moveCountySeat", "switchDisplay", "muteDisplay", "chooseMoveInList"},
