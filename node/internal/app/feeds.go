@@ -47,6 +47,7 @@ type FeedRow struct {
 	Times          []int64  // by column, 0 where it holds none
 	Added          []string // stored values that no column holds
 	Known          bool     // The box has it already, and takes only what is new.
+	Urgent         bool     // Somebody may have to be called at once, so its numbers are never masked.
 	Errors, Doubts []*sheet.CellError
 	Words          []FeedWord
 }

@@ -54,7 +54,7 @@ func (in Intake) holdReport(create *matter.Draft, text string) error {
 	}
 	open[path] = value
 	// The desk reads a restricted petition only if it is named, and it has to read a cry for help.
-	if reason != matter.Informed && (create.Def.Family != domain.FamilyPetition || outside.History || !danger.In(text)) {
+	if reason != matter.Informed && (create.Def.Family != domain.FamilyPetition || outside.History || !danger.In(text, outside.Words)) {
 		return nil
 	}
 	return in.nameFirstReaders(create, text+"\n"+outside.About)

@@ -28,6 +28,7 @@ type Report struct {
 	Notes        []string       // what the source sent beside the fields
 	Private      []string       // the same, where it identifies the reporter
 	Remarks      []string       // what staff say to those who get it
+	Words        string         // the story as it came, where Fields have it cut or added to
 	Confidential bool           // the source asks for it
 	Then         string         // a step without input that the box takes in the same request
 	History      bool           // It tells of the past, so its words of danger do not ring.
@@ -59,7 +60,7 @@ func (in Intake) draftReport(box policy.Caller, report Report) ([]*matter.Draft,
 	if err != nil {
 		return nil, err
 	}
-	drafts[0].Outside = &matter.Outside{Confidential: report.Confidential, History: report.History, About: report.about}
+	drafts[0].Outside = &matter.Outside{Words: report.Words, Confidential: report.Confidential, History: report.History, About: report.about}
 	return drafts, nil
 }
 

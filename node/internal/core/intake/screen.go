@@ -56,7 +56,8 @@ func (in Intake) screenReport(drafts []*matter.Draft) ([]*matter.Draft, error) {
 	if err := in.holdReport(create, strings.Join(story, "\n")); err != nil || create.Outside.History {
 		return nil, err
 	}
-	if !slices.ContainsFunc(withoutCutTitles(all), func(t matter.SentText) bool { return danger.In(t.Value) }) {
+	if !danger.In(create.Outside.Words) &&
+		!slices.ContainsFunc(withoutCutTitles(all), func(t matter.SentText) bool { return danger.In(t.Value) }) {
 		return nil, nil
 	}
 	return in.alarmForNew(create)

@@ -31,6 +31,7 @@ type SentText struct {
 
 // Outside marks the creation of a matter that a citizen or another system sent. The box writes it in their place.
 type Outside struct {
+	Words        string // as the source sent them, where the fields have them cut or added to
 	Confidential bool   // The sender asks for that.
 	History      bool   // It tells of the past, so its words of danger do not ring.
 	About        string // names those who must not read it, beside those whom it mentions itself

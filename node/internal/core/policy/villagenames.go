@@ -67,3 +67,6 @@ func (names VillageNames) In(texts ...string) (code string) {
 	}
 	return code
 }
+
+// NoVillage is what a trial says of an address in which it finds none.
+var NoVillage = domain.Text{ZH: "没有从地址里认出是哪个村，不填村社", EN: "The address names no single village that is known, so none is stored."}

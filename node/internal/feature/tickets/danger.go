@@ -4,6 +4,7 @@ import (
 	"context"
 	"fmt"
 	"slices"
+	"strings"
 	"time"
 
 	"github.com/fengqiao/fengqiao/node/domain"
@@ -44,6 +45,9 @@ func (b *Tickets) ringUnknownUrgency(ctx context.Context, s *integration.System,
 func (t *ticket) story() []string {
 	if t.text[keyContent] == "" {
 		return []string{t.text["title"], t.remarks(false), t.remarks(true), t.text[keyNumber]}
+	}
+	if strings.Contains(t.text[keyContent], t.text["title"]) { // Such a title lacks its context.
+		return []string{t.text[keyContent]}
 	}
 	return []string{t.text["title"], t.text[keyContent]}
 }

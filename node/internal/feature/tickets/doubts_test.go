@@ -23,7 +23,8 @@ func TestUsualWords(t *testing.T) {
 		keyUrgency: {"非常紧急": "emergency", "加急": "urgent", "平急": "normal", "不重要": "normal", "二级": "", "1": "",
 			"非特急": "normal", "不是特急": "normal", "不是特别紧急": "normal", "无需加急": "normal", "不是": "normal", "不太急": "normal",
 			"Not urgent": "normal", "non-critical": "normal", "紧急（非特急）": "urgent", "特急，不是一般的急": "emergency", "不得延误，特急": "emergency"},
-		keyState: {"已办结": "finished", "重办办结": "finished", "未办结": "open", "处理中": "open", "待签收": "open", "退回重办": "returned",
+		keyState: {"已办结": "finished", "重办办结": "finished", "未办结": "open", "处理中": "open", "办理中（已超期）": "open",
+			"待签收": "open", "退回重办": "returned",
 			"重办中": "returned", "申请退回": "", "已退单": "", "办结待审核": "", "3": ""},
 	} {
 		for word, want := range words {

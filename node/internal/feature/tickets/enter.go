@@ -89,7 +89,7 @@ func (b *Tickets) create(ctx context.Context, s *integration.System, t *ticket, 
 	t.begin(now, p.Calendar)
 	open[domain.InStart] = min(cmp.Or(t.at, now), now)
 	report := intake.Report{ID: id, Step: integration.StepTakeIn, Open: open, Confidential: t.confidential(), History: b.isHistory(t),
-		Notes: append(pieces(t.text["content"])[1:], pieces(t.rest(s))...), Private: pieces(t.remarks(true))}
+		Words: t.text[keyContent], Notes: append(pieces(t.text["content"])[1:], pieces(t.rest(s))...), Private: pieces(t.remarks(true))}
 	report.Kind, report.Fields = t.fields(s)
 	if def, _, known := p.Kind(report.Kind); known && t.state == meansFinished {
 		if report.Fields[records.FieldUrgency] == records.UrgencyEmergency {

@@ -7,12 +7,14 @@ import (
 	"maps"
 	"slices"
 	"strings"
+	"time"
 
 	"github.com/fengqiao/fengqiao/node/api"
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/app"
 	"github.com/fengqiao/fengqiao/node/internal/core/health"
 	"github.com/fengqiao/fengqiao/node/internal/core/policy"
+	"github.com/fengqiao/fengqiao/node/internal/core/records"
 	"github.com/fengqiao/fengqiao/node/internal/lib/errs"
 	"github.com/fengqiao/fengqiao/node/internal/lib/sheet"
 	"github.com/fengqiao/fengqiao/node/internal/model/integration"
@@ -63,9 +65,9 @@ func (f *feed) Reader(table *sheet.Table, m sheet.Mapping, said app.Said) (func(
 			}
 			out.Known = known != nil
 		}
-		if !out.Known { // The deadline that is shown is the one that is stored, however late the commit comes.
+		if !out.Known { // The times that are shown are those that are stored, however late the commit comes.
 			t.begin(r.now.UnixMilli(), r.calendar)
-			t.period = period{}
+			t.period, t.at = period{}, min(t.at, r.now.UnixMilli())
 		}
 		f.showCells(l, row, t, &out)
 		f.showDoubts(r, l, t, &out)
@@ -86,9 +88,9 @@ func (f *feed) showCells(l layout, row sheet.Row, t *ticket, out *app.FeedRow) {
 	for i, key := range l.keys {
 		switch at := times[key]; {
 		case at != 0:
-			out.Cells[i], out.Times[i] = minute(at), at
-		case key == keyIgnore || isTime(key):
-		case key == "" || key == keyNote || t.heading[key] != l.names[i] && t.heading[key] != "":
+			out.Cells[i], out.Times[i] = strings.TrimSuffix(time.UnixMilli(at).In(records.Local).Format(time.DateTime), ":00"), at
+		case isTime(key):
+		case key == "" || key == keyNote || key == keyIgnore || t.heading[key] != l.names[i] && t.heading[key] != "":
 			out.Cells[i] = sheet.Unwrapped(row.Cells[i].Display())
 		default:
 			out.Cells[i] = stored[key]
@@ -125,7 +127,10 @@ func (f *feed) showDoubts(r *reader, l layout, t *ticket, out *app.FeedRow) {
 	if phone := t.text["phone"]; !f.isSample && !nothing.MatchString(phone) && !domain.ValidPhone(domain.NormalPhone(phone)) {
 		mark("phone", text("不是有效的电话号码，原文记入备注", "It is no valid telephone number, and goes into the note."))
 	}
-	if !f.isSample && !out.Known && f.tickets.cries(t) {
+	if !f.isSample && t.village == "" && t.text[keyVillage] == "" && strings.Contains(t.text["place"], "村") {
+		mark("place", policy.NoVillage)
+	}
+	if out.Urgent = !f.isSample && !out.Known && f.tickets.cries(t); out.Urgent {
 		mark(keyContent, text("可能有人遇险，导入后立即报警", "Somebody may be in danger. The import rings the alarm."))
 	}
 }

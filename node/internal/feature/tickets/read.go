@@ -12,6 +12,7 @@ import (
 
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/lib/clock"
+	"github.com/fengqiao/fengqiao/node/internal/lib/danger"
 	"github.com/fengqiao/fengqiao/node/internal/lib/sheet"
 	"github.com/fengqiao/fengqiao/node/internal/model/integration"
 )
@@ -147,6 +148,10 @@ func (r *reader) each(l layout, visit func(*ticket) error) error {
 		case sheet.AsideStruck:
 			t.refuse(0, "这一行带删除线，没有收下", "The row is struck through, and was not taken.")
 		default:
+			if t.aside == sheet.AsideNote && danger.In(t.story()...) {
+				t.refuse(0, "这一行像是说明文字，没有收下", "The row looks like a remark, and was not taken.")
+				break
+			}
 			if len(r.skipped) < mostSkipped {
 				r.skipped = append(r.skipped, row.Number)
 			}
@@ -190,7 +195,7 @@ var (
 func (t *ticket) fit(l layout, row sheet.Row) {
 	content := slices.Index(l.keys, keyContent)
 	switch d := row.Doubt; {
-	case d == nil:
+	case d == nil || d.Code == sheet.LoneCell: // Such a row lacks its number or its content.
 	case d.Code == sheet.JoinedLines:
 		t.warn(0, d.Message)
 	case d.Code == sheet.SurplusCells && content >= 0 && strings.Join(l.table.Header[content+1:], "") == "":
@@ -250,6 +255,9 @@ func (r *reader) ticketOf(l layout, row sheet.Row) *ticket {
 		}
 	}
 	r.readTimes(t, l, row)
+	if t.due != 0 && t.due < t.at {
+		t.warn(slices.Index(l.keys, keyDue)+1, text("办理期限早于受理时间，请核对", "The deadline lies before the time received. Check it."))
+	}
 	r.readWords(t)
 	t.runningNumber = t.heading[keyNumber] == "编号" && shortNumber.MatchString(t.text[keyNumber])
 	switch number := t.text[keyNumber]; {

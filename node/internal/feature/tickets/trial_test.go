@@ -77,8 +77,8 @@ func TestAClerkImportsTicketsWithoutAKeyAndTheBoxRemembers(t *testing.T) {
 	job := h.say(duty, begin("A-1,路灯不亮,枫源村3组12号,黄色,2026年3月5日晚上12点\n,没有编号,,,\nA-3,井盖丢了,镇政府门口,,48小时\n"),
 		api.MappingInput{Columns: map[string]string{"单据": "number", "事由": "content"}})
 	rows := h.grid(duty, job)
-	if job.State != "mapping" || rows[0].State != "doubtful" || rows[1].State != "wrong" || rows[0].Cells[4].Value != "2026-03-06 00:00" ||
-		!slices.Contains(rows[0].Added, "村社：枫源村") {
+	if job.State != "mapping" || rows[1].State != "doubtful" || rows[0].State != "wrong" || rows[1].Cells[4].Value != "2026-03-06 00:00" ||
+		!slices.Contains(rows[1].Added, "村社：枫源村") {
 		t.Fatalf("%s: %+v", job.State, rows)
 	}
 	job = h.say(duty, job, api.MappingInput{Answers: map[string]map[string]string{"urgency": {"黄色": "urgent"}},
@@ -120,6 +120,18 @@ func TestFilesOfProgramsThatDoNotQuote(t *testing.T) {
 		}
 	}
 	h.file("0 0 1 0", "工单编号,诉求内容\n=\"B-6\",停水\n")
+}
+
+func TestTheAlarmThatTheTrialAnnouncesRings(t *testing.T) {
+	t.Parallel()
+	h := connect(apptest.New(t), "hotline")
+	var job api.Import
+	table := "工单编号,诉求内容,紧急程度,办理期限\nC-1,邻居代为来电，老人家中断电无法取暖。,紧急,2026-03-03 07:35\n"
+	h.must(h.try(h.People["duty"], "tryTickets", "a.csv", []byte(table), &job))
+	why := h.grid(h.People["duty"], job)[0].Cells[1].Why
+	if h.commit(h.People["duty"], job); !strings.Contains(why, "立即报警") || h.RaisedAlarms(records.ReasonDanger) != 1 {
+		t.Errorf("the trial says %q, and %d alarms ring", why, h.RaisedAlarms(records.ReasonDanger))
+	}
 }
 
 // watched gives a hotline a folder. put lays a file into it and waits until it is taken.

@@ -43,7 +43,7 @@ var usualWords = map[string][]struct {
 		{meansReturned, regexp.MustCompile(`^(已|被|待)?(退回|发回|驳回)?(重办|重新办理|再办|返工|二次办理)中?$|^(已|被|审核|回访|不满意)?(退回|发回)$|` +
 			`^审核(不|未)通过$|^(returned|reopened)$`)},
 		{meansOpen, regexp.MustCompile(`^(待|未|已|正在)?(受理|签收|接收|接单|派单|派发|分派|交办|转办)中?$|^(待|未|正在)(办理?|处理|处置|办结|完成)$|` +
-			`^(办理|处理|处置|进行)中$|^(在办|新建|新工单|已?超期|已?逾期|已?延期|已?催办|open|new|pending|processing)$`)},
+			`^(办理|处理|处置|进行)中([(（]已?[超延逾]期[)）])?$|^(在办|新建|新工单|已?超期|已?逾期|已?延期|已?催办|open|new|pending|processing)$`)},
 	},
 }
 

@@ -402,7 +402,11 @@ func (c *Converter) value(f *Field, s string, cell Cell) (any, *CellError) {
 	case TypeInt:
 		return f.integer(c.inOwnTime(f, s))
 	case TypeMoney:
-		return f.money(s)
+		fen, err := f.money(s)
+		if n, _ := fen.(int64); n >= largeAmount && !cell.Corrected {
+			c.doubt = wrong("large_amount", "金额在一千万元以上，请核对单位", "The amount is ten million yuan or more. Check its unit.")
+		}
+		return fen, err
 	case TypeCode:
 		return c.code(f, ticked(s))
 	case TypeCodes:
@@ -413,6 +417,9 @@ func (c *Converter) value(f *Field, s string, cell Cell) (any, *CellError) {
 		return each(s, func(one string) (any, *CellError) { return c.org(f, one) })
 	case TypeWords:
 		word := Field{Title: f.Title, Max: domain.MaxLabel} // Max of the field counts words
+		if f.People {
+			s = betweenNames.ReplaceAllString(s, "$1、$2")
+		}
 		return each(s, word.text)
 	case TypePoint:
 		return f.point(s)
@@ -496,6 +503,8 @@ func (f *Field) ranged(n int64, low, high string) (any, *CellError) {
 	}
 	return nil, wrong("out_of_range", f.Title.ZH+"应在 "+low+" 到 "+high+" 之间", f.Title.EN+" must be from "+low+" to "+high+".")
 }
+
+const largeAmount = 10_000_000_00 // fen
 
 var spokenYuan = strings.NewReplacer("块钱", "元", "块", "元", "圆", "元")
 
@@ -677,6 +686,9 @@ func (c *Converter) org(f *Field, s string) (any, *CellError) {
 // listMarks part the entries of a list in one cell, after folding; fold
 // turns 、 into its half-width form only where it was one.
 const listMarks = "、,;|\n"
+
+// betweenNames is a blank or a slash that parts two names. One within a name follows a single character: 周 丽.
+var betweenNames = regexp.MustCompile(`(\p{Han}{2})[ /]+(\p{Han})`)
 
 // each converts a list such as 甲、乙;丙.
 func each(s string, one func(string) (any, *CellError)) (any, *CellError) {

@@ -37,6 +37,8 @@ func (c *Converter) date(f *Field, s string, cell Cell) (any, *CellError) {
 	return day, nil
 }
 
+var tenthDay = regexp.MustCompile(`^\d{1,2}\.[123]$`)
+
 // moment reads a date, and settles a year that its cell does not display. Excel gives such a cell the year in which it was typed.
 func (c *Converter) moment(f *Field, s string, cell Cell) (moment, string) {
 	written, why := c.table.moment(s, cell.Kind, 0)
@@ -49,6 +51,9 @@ func (c *Converter) moment(f *Field, s string, cell Cell) (moment, string) {
 			c.doubt = wrong("other_year", fmt.Sprintf("表题是 %d 年，请核对年份", titled), fmt.Sprintf("The table is of %d. Check the year.", titled))
 		}
 		return written, why
+	}
+	if cell.Kind == Number && tenthDay.MatchString(s) {
+		c.doubt = wrong("zero_dropped", "Excel 会去掉末尾的 0，也可能是 "+s+"0", "Excel drops a last 0, so it may be "+s+"0.")
 	}
 	typedIn := 0
 	if why == "" {

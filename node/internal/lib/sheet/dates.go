@@ -29,14 +29,15 @@ func badSerial(row, column int, value string) *CellError {
 // time of day.
 var (
 	dateForm = regexp.MustCompile(
-		`^(?:(\d{4})(\d{2})(\d{2})|(\d{4}|\d{2})[-/.年](\d{1,2})[-/.月](\d{1,2})[日号]?|(\d{1,2})月(\d{1,2})[日号]?)(?:[ T,]*(\S.*))?$`,
+		`^(?:(\d{4})(\d{2})(\d{2})|(\d{4}|\d{2})[-/.、年](\d{1,2})[-/.、月](\d{1,2})[日号]?|(\d{1,2})月(\d{1,2})[日号]?)(?:[ T,]*(\S.*))?$`,
 	)
-	monthForm  = regexp.MustCompile(`(?i)^(?:19|20)\d{2}(?:[-/.年](\d{1,2})月?)?$|^` + months + `-\d{2}$`)
-	yearLast   = regexp.MustCompile(`^\d{1,2}[-/.]\d{1,2}[-/.](19|20)\d{2}\b`)
-	excelMonth = regexp.MustCompile(`(?i)^(\d{1,2})-(` + months + `)$`)
-	weekday    = regexp.MustCompile(`\(?(星期|周|礼拜)[一二三四五六日天]\)?`)
-	halfDay    = regexp.MustCompile(`(?is)^(凌晨|清晨|早上|早晨|上午|中午|下午|傍晚|晚上?|夜[里间]|[深半午]夜|am|pm)?(.*?)(am|pm)?$`)
-	timeForm   = regexp.MustCompile(`^(\d{1,2})(?::|时|点)(?:(\d{1,2})(?::(\d{1,2})(?:[.,](\d{1,9}))?|分(?:(\d{1,2})秒)?)?|(半|整))?$`)
+	monthForm   = regexp.MustCompile(`(?i)^(?:19|20)\d{2}(?:[-/.年](\d{1,2})月?)?$|^` + months + `-\d{2}$`)
+	yearLast    = regexp.MustCompile(`^\d{1,2}[-/.]\d{1,2}[-/.](19|20)\d{2}\b`)
+	excelMonth  = regexp.MustCompile(`(?i)^(\d{1,2})-(` + months + `)$`)
+	weekday     = regexp.MustCompile(`\(?(星期|周|礼拜)[一二三四五六日天]\)?|\s*\((元旦|除夕|春节|清明|五一|端午|中秋|国庆)节?\)`)
+	monthAndDay = regexp.MustCompile(`^(\d{1,2})[./](\d{1,2})$`)
+	halfDay     = regexp.MustCompile(`(?is)^(凌晨|清晨|早上|早晨|上午|中午|下午|傍晚|晚上?|夜[里间]|[深半午]夜|am|pm)?(.*?)(am|pm)?$`)
+	timeForm    = regexp.MustCompile(`^(\d{1,2})(?::|时|点)(?:(\d{1,2})(?::(\d{1,2})(?:[.,](\d{1,9}))?|分(?:(\d{1,2})秒)?)?|(半|整))?$`)
 )
 
 // moment is a parsed date with what it said of the time.
@@ -57,6 +58,9 @@ const (
 // for cells that name none; 0 when it is not known.
 func parseMoment(s string, year int) (moment, string) {
 	s = strings.TrimSpace(weekday.ReplaceAllString(chineseDate(s), " "))
+	if m := monthAndDay.FindStringSubmatch(s); m != nil {
+		s = m[1] + "月" + m[2] + "日"
+	}
 	if m := excelMonth.FindStringSubmatch(s); m != nil {
 		s = strconv.Itoa(1+strings.Index("janfebmaraprmayjunjulaugsepoctnovdec", strings.ToLower(m[2]))/3) + "月" + m[1] + "日"
 	}
@@ -146,7 +150,7 @@ func in24(hour int, half string) int {
 }
 
 // chineseDay is a date in words: 二〇二四年三月五日.
-var chineseDay = regexp.MustCompile(`^([〇零○Oo0一二三四五六七八九\d]{4})年([一二三四五六七八九十\d]{1,3})月([一二三四五六七八九十\d]{1,3})([日号]?.*)$`)
+var chineseDay = regexp.MustCompile(`^([〇零○Oo0一二三四五六七八九\d]{4}年)?([一二三四五六七八九十\d]{1,3})月([一二三四五六七八九十\d]{1,3})([日号]?.*)$`)
 
 // chineseDate turns a date in words into one in digits.
 func chineseDate(s string) string {
@@ -160,7 +164,7 @@ func chineseDate(s string) string {
 		return s
 	}
 	year := strings.NewReplacer("O", "0", "o", "0").Replace(numerals.ReplaceDigits(m[1]))
-	return year + "年" + strconv.FormatInt(month, 10) + "月" + strconv.FormatInt(day, 10) + m[4]
+	return year + strconv.FormatInt(month, 10) + "月" + strconv.FormatInt(day, 10) + m[4]
 }
 
 // yearForm is how titles, sheets and files name a year.

@@ -53,6 +53,8 @@ type Field struct {
 	Names    []string      // what it is called within that entry: 姓名, 电话
 	Day      string        // field whose day completes a time without one
 	After    string        // field that such a time cannot come before
+	Dated    bool          // of a text that usually is a date
+	People   bool          // its words are names, which a blank may part too
 	Linked   bool          // names files: a cell that leads to one means that
 	Helper   bool          // only completes another field: the one whose Day it is, or a point
 	UnitIn   string        // of a text that holds a measured number: the field that names its unit

@@ -161,8 +161,9 @@ func (g *guesser) doubt(said map[int]bool) {
 		if said[i] {
 			continue
 		}
-		if f != nil && f.Owner == nil && !f.Whole && i > 0 && g.m[i-1] == "" && telephone.MatchString(plainName(h)) &&
-			somebody.MatchString(plainName(g.header[i-1])) {
+		upper, _, _ := strings.Cut(h, "/")
+		if f != nil && f.Owner == nil && !f.Whole && telephone.MatchString(plainName(lastName(h))) &&
+			(i > 0 && g.m[i-1] == "" && somebody.MatchString(plainName(g.header[i-1])) || somebody.MatchString(plainName(upper))) {
 			g.m[i] = ""
 		}
 		if f != nil && f.Type == TypePoint && g.used[f.Key+lngKey] && g.used[f.Key+latKey] { // Beside these, 位置 is an address.
@@ -213,7 +214,10 @@ func (g *guesser) owners() {
 		}
 		if owner := g.owner(upper); merged && owner != nil {
 			at = owner
-			g.take(i, g.within(owner, lower))
+			if g.take(i, g.within(owner, lower)); g.m[i] == "" && g.owner(lower) != nil { // 当事人 stands over both sides.
+				at = nil
+				g.take(i, g.named(lower))
+			}
 			g.closed[i] = g.m[i] == ""
 			continue
 		}

@@ -52,6 +52,11 @@ func (t *Table) findHeader(head []Row, fixed, width int, known headings) error {
 			t.headerSums = append(t.headerSums, shapeOf(r).sum)
 		}
 	}
+	flat := Row{} // A header of two rows is often repeated in one.
+	for _, h := range t.Header {
+		flat.Cells = append(flat.Cells, Cell{Text: lastName(h)})
+	}
+	t.headerSums = append(t.headerSums, shapeOf(flat).sum)
 	if !slices.ContainsFunc(t.Header, func(s string) bool { return s != "" }) {
 		return noHeader(first)
 	}

@@ -34,8 +34,10 @@ type AsideRow struct {
 }
 
 var (
-	totalRow = regexp.MustCompile(`^(本?[页月季年期次]?(合|总|小|共|累)计|总数|(?i:(grand |sub)?total))([(:\d].*)?$`)
-	noteRow  = regexp.MustCompile(`^(备?注|说明|填表说明|填表人|填报人|填报单位|填报日期|制表人?|审核人?|审批人|负责人|单位负责人|经办人|联系人|联系电话|统计负责人|报出日期)[:\d]`)
+	totalRow = regexp.MustCompile(`^((本?[页月季年期次]?|全年|[上下]半年|[第本]?[一二三四1-4]?季度)(合|总|小|共|累)计|总数|(?i:(grand |sub)?total))([(:\d].*)?$|` +
+		`^(本\p{Han}{1,2})?共\d+[件条起]`)
+	noteRow = regexp.MustCompile(`^(备?注|说明|填表说明|填表人|填报人|填报单位|填报日期|制表人?|审核人?|审批人|负责人|单位负责人|经办人|联系人|联系电话|统计负责人|报出日期|` +
+		`分管领导|填表)[:\d]`)
 	groupRow = regexp.MustCompile(`^\(?[一二三四五六七八九十]{1,3}\)?[、.,]|^\([一二三四五六七八九十]{1,3}\)`)
 	// exampleCell may stand in any column. A bare 例 counts only in the first.
 	exampleCell  = regexp.MustCompile(`^[(\[【]?([此本]行)?[为是]?(填[写报表])?[示样范]例(行|数据|\d)?($|[)\]】:,])`)
@@ -104,6 +106,8 @@ func (t *Table) aside(s shape) Aside {
 		return ""
 	case s.filled > 1 && slices.Contains(t.headerSums, s.sum):
 		return AsideHeader
+	case s.filled == 1 && s.why == "" && t.banners[s.number]:
+		return AsideNote
 	case s.why == AsideStruck, s.why != "" && t.named() > 2: // in a list of two columns a row may say anything
 		return s.why
 	}
@@ -132,6 +136,9 @@ func (t *Table) walk(yield func(Row) bool) error {
 			return true
 		}
 		r.Cells, r.Sheet, r.Aside = t.fit(r.Cells), cmp.Or(r.Sheet, t.sheetName()), t.aside(s)
+		if r.Aside == "" && r.Doubt == nil && t.list && s.filled == 1 && t.named() > 3 {
+			r.Doubt = wrong(LoneCell, "这一行只有一格有内容，可能是说明文字", "Only one cell of the row is filled. It may be a remark.")
+		}
 		if r.Aside == "" && t.list {
 			repeatAbove(r.Cells, above)
 			above = r.Cells

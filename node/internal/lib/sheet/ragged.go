@@ -9,6 +9,7 @@ import (
 
 // Codes of Row.Doubt.
 const (
+	LoneCell     = "lone_cell"
 	JoinedLines  = "joined_lines"
 	SurplusCells = "surplus_cells"
 	OpenQuote    = "open_quote"

@@ -54,6 +54,7 @@ type Options struct {
 	Name      string // file name; its extension must fit the content
 	MediaType string // as the browser gave it, "" when unknown
 	Sheet     string // of a workbook; "" is the first visible one
+	Like      string // names a sheet too, and takes those with the same header along
 	Header    int    // row number of the header, 0 to find it
 	Limits    Limits
 	// SkipHidden leaves out the rows that a workbook hides or filters away.
@@ -128,7 +129,7 @@ type Row struct {
 	Sheet  string // of a table that was read from several
 	Hidden bool   // in the workbook, as a filter leaves it
 	Aside  Aside  // why it is no record
-	// Doubt says that the row of a CSV file does not fit the header, and how it was read.
+	// Doubt says that the row does not fit the header, and how it was read.
 	Doubt *CellError
 
 	fields int // of a CSV file, with the empty ones at its end
@@ -154,6 +155,7 @@ type Table struct {
 	only       func(sheet string, row int) bool
 	date1904   bool
 	merges     []merge
+	banners    map[int]bool // rows with a cell that is merged over more than half the columns
 	src        source
 	file       string                     // its name
 	list       bool                       // of known fields, whose rows are records or nothing
@@ -191,7 +193,8 @@ func ReadFor(fields []Field, r io.ReaderAt, size int64, o Options) (*Table, erro
 	}
 	t.file = o.Name
 	known := headingsOf(fields)
-	if book, ok := t.src.(*sheetSource); ok && o.Sheet == "" && len(fields) > 0 && len(t.Sheets) > 1 {
+	isVisible := o.Like == "" || slices.Contains(t.Sheets, o.Like)
+	if book, ok := t.src.(*sheetSource); ok && o.Sheet == "" && isVisible && len(fields) > 0 && len(t.Sheets) > 1 {
 		return book.book.search(o, known)
 	}
 	return t, t.survey(o, known)
@@ -299,6 +302,10 @@ func (t *Table) survey(o Options, known headings) error {
 	}
 	if err := t.findHeader(head, o.Header, width, known); err != nil {
 		return err
+	}
+	t.banners = map[int]bool{}
+	for _, m := range t.merges {
+		t.banners[m.top] = t.banners[m.top] || m.top == m.bottom && 2*(m.right-m.left) > max(width, 3)
 	}
 	t.skipHidden, t.only, t.list = o.SkipHidden, o.Only, len(known) > 0
 	if all, err = t.mendLines(all); err != nil {

@@ -70,7 +70,7 @@ func (t *Table) spoilt(f *Field, cell Cell, s string) *CellError {
 	case narrow.MatchString(s):
 		return wrong("too_narrow", f.Title.ZH+"只剩下“###”：保存时这一列太窄。请在 Excel 中把列拉宽后重新保存",
 			f.Title.EN+" is only ###: its column was too narrow. Widen it in Excel and save again.")
-	case f.isText() && (cell.Kind == Date && (cell.noYear || cell.noDay) || csv && shortDate.MatchString(s)):
+	case f.isText() && !f.Dated && (cell.Kind == Date && (cell.noYear || cell.noDay) || csv && shortDate.MatchString(s)):
 		return wrong(
 			"became_date",
 			f.Title.ZH+"显示为“"+cmp.Or(cell.Shown, s)+"”：原来写的如果是 3-2 这样的门牌号或编号，Excel 已把它改成日期。请把这一列设为“文本”再重新填写；确是日期的请写上年份",

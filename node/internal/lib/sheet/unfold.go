@@ -32,6 +32,31 @@ func (t *Table) Unfold(columns []int, name, value string) *Table {
 	return out
 }
 
+// Stacked returns a table whose right half repeats the headings of its left as one long table, and any other as it is.
+func (t *Table) Stacked() (*Table, error) {
+	header := cutNames(t.Header)
+	begin := slices.IndexFunc(header, func(h string) bool { return h != "" })
+	right := begin + 1 + slices.Index(header[begin+1:], header[begin])
+	width := len(header) - right
+	if right == begin || width < 2 || !slices.Equal(cutNames(header[begin:right]), header[right:]) {
+		return t, nil
+	}
+	var halves [2][]Row
+	for r, err := range t.Rows() {
+		if err != nil {
+			return nil, err
+		}
+		for i, from := range []int{begin, right} {
+			half := r
+			half.Cells, half.Doubt = r.Cells[from:from+width], nil
+			if slices.ContainsFunc(half.Cells, func(c Cell) bool { return !isBlank(c.Text) && !c.Merged }) {
+				halves[i] = append(halves[i], half)
+			}
+		}
+	}
+	return t.Rearranged(header[right:], slices.Concat(halves[:]...)), nil
+}
+
 // unfolded gives the rows of such a table; a blank cell is nothing planned.
 type unfolded struct {
 	table   *Table

@@ -2,6 +2,7 @@ package sheet
 
 import (
 	"archive/zip"
+	"cmp"
 	"errors"
 	"io"
 	"path"
@@ -57,11 +58,11 @@ func openXLSX(r io.ReaderAt, size int64, o Options) (*Table, error) {
 	for _, each := range sheets {
 		if !each.hidden {
 			w.visible = append(w.visible, each)
-		} else if each.name != o.Sheet && !strings.HasPrefix(each.name, "WpsReserved") {
+		} else if each.name != cmp.Or(o.Sheet, o.Like) && !strings.HasPrefix(each.name, "WpsReserved") {
 			w.hidden = append(w.hidden, each.name)
 		}
 	}
-	s, err := pickSheet(sheets, o.Sheet)
+	s, err := pickSheet(sheets, cmp.Or(o.Sheet, o.Like))
 	if err != nil {
 		return nil, err
 	}
@@ -88,7 +89,8 @@ func (w *workbook) search(o Options, known headings) (*Table, error) {
 	var best *Table
 	var first error
 	score := -1
-	tables := map[string]*Table{}
+	tables, isEmpty := map[string]*Table{}, map[string]bool{}
+	var refused *FileError
 	for _, s := range w.visible {
 		t, err := w.table(s)
 		if err == nil {
@@ -96,6 +98,7 @@ func (w *workbook) search(o Options, known headings) (*Table, error) {
 		}
 		if err != nil {
 			first = errors.Join(first, err)
+			isEmpty[s.name] = errors.As(err, &refused) && refused.Code == "empty"
 			continue
 		}
 		tables[s.name] = t
@@ -103,13 +106,18 @@ func (w *workbook) search(o Options, known headings) (*Table, error) {
 			best, score = t, n
 		}
 	}
-	if best == nil {
+	if o.Like != "" && tables[o.Like] == nil || best == nil {
 		return nil, first
+	}
+	if like := tables[o.Like]; like != nil {
+		best = tables[w.visible[slices.IndexFunc(w.visible, func(s sheetEntry) bool {
+			return tables[s.name] != nil && slices.Equal(cutNames(tables[s.name].Header), cutNames(like.Header))
+		})].name]
 	}
 	for _, s := range w.visible {
 		t := tables[s.name]
 		switch {
-		case t == best:
+		case t == best, isEmpty[s.name]:
 		case t != nil && t.RowCount > 0 && slices.Equal(cutNames(t.Header), cutNames(best.Header)):
 			best.join(t)
 		case t == nil || t.RowCount > 0:
@@ -125,8 +133,11 @@ func (w *workbook) search(o Options, known headings) (*Table, error) {
 // join adds the rows of another sheet.
 func (t *Table) join(other *Table) {
 	t.several, other.several = true, true
-	other.Header = t.Header
+	t.Header = append(t.Header, make([]string, max(0, len(other.Header)-len(t.Header)))...) // Its cells without a heading count too.
 	t.also = append(t.also, other)
+	for _, part := range t.also {
+		part.Header = t.Header
+	}
 	t.RowCount += other.RowCount
 	t.Hidden += other.Hidden
 	t.Pictures += other.Pictures

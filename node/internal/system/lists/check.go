@@ -8,6 +8,7 @@ import (
 	"errors"
 	"slices"
 	"strconv"
+	"strings"
 
 	"github.com/fengqiao/fengqiao/node/api"
 	"github.com/fengqiao/fengqiao/node/domain"
@@ -104,7 +105,7 @@ func hashOf(data []byte, sheet string) string {
 // readTable reads the file of a job. Its header sizes the list, whose groups
 // have as many columns as the table asks for.
 func (b *Lists) readTable(p *policy.Policy, j *ImportJob) error {
-	how := sheet.Options{Name: j.view.File, Sheet: j.sheet, SkipHidden: j.view.SkipHidden, Only: j.only,
+	how := sheet.Options{Name: j.view.File, Sheet: j.sheet, Like: j.chosen, SkipHidden: j.view.SkipHidden, Only: j.only,
 		Limits: sheet.Limits{Rows: maxImportRows}}
 	if j.law != nil {
 		how.Name = "articles.csv"
@@ -122,23 +123,41 @@ func (b *Lists) readTable(p *policy.Policy, j *ImportJob) error {
 		}
 	}
 	if j.table == nil || j.table.Sheet != table.Sheet || !slices.Equal(j.table.Header, table.Header) {
-		j.mapping = sheet.GuessRest(table.Header, j.list.Fields, j.named)
-		if err := j.findStates(table); err != nil {
+		if err := j.guessColumns(table); err != nil {
 			return err
 		}
 	}
 	j.table, j.view.Rows, j.view.Hidden, j.view.Fields = table, table.RowCount, table.Hidden, nil
 	j.edits, j.grid, j.view.Counts = newEdits(), grid{}, nil
-	if j.view.Sheets = slices.Concat(table.Unread, table.Unseen); j.only != nil {
+	if j.view.Sheets = slices.Concat(table.Unread, table.Unseen); j.only != nil || j.sheet != "" {
 		j.view.Sheets = nil
-	} else if j.sheet != "" {
-		j.view.Sheets = slices.DeleteFunc(slices.Concat(table.Sheets, table.Unseen), func(name string) bool { return name == j.sheet })
+	} else if len(table.Sheets) > 0 && !slices.Contains(table.Sheets, table.Sheet) { // A hidden one was chosen.
+		j.view.Sheets = slices.Concat(table.Sheets, table.Unseen)
 	}
 	for _, f := range j.list.Fields {
 		j.view.Fields = append(j.view.Fields, api.ImportField{Key: f.Key, Title: f.Title.In(j.lang), Required: f.Required})
 	}
 	j.columns()
 	return nil
+}
+
+// guessColumns maps a table as the last one with the same header was mapped, or else by its headings.
+func (j *ImportJob) guessColumns(table *sheet.Table) error {
+	if kept, known := j.answers[columnWords][hashOf(nil, strings.Join(table.Header, "\n"))]; known {
+		if j.mapping = strings.Split(kept, " "); j.mapping.Check(table.Header, optional(j.list.Fields)) == nil {
+			return nil
+		}
+	}
+	j.mapping = sheet.GuessRest(table.Header, j.list.Fields, j.named)
+	return j.findStates(table)
+}
+
+func optional(fields []sheet.Field) []sheet.Field {
+	fields = slices.Clone(fields)
+	for i := range fields {
+		fields[i].Required = false
+	}
+	return fields
 }
 
 func fileError(err error) error {
@@ -222,19 +241,22 @@ func (b *Lists) CheckImport(c policy.Caller, id string, in api.MappingInput) (ap
 
 // readAgain reads another sheet, or the same with or without its hidden rows. If that fails, the job stays as it was.
 func (b *Lists) readAgain(j *ImportJob, in api.MappingInput) error {
-	wasSheet, wasSkipping, edited := j.sheet, j.view.SkipHidden, j.edits
-	if j.sheet = cmp.Or(in.Sheet, j.sheet); in.SkipHidden != nil {
+	if in.Sheet != "" && in.Sheet != j.chosen && !slices.Contains(j.view.Sheets, in.Sheet) {
+		return errs.Wrong("sheet", "no_such_sheet", "没有这个工作表可以改读", "There is no such sheet to read instead.")
+	}
+	wasSheet, wasSkipping, edited := j.chosen, j.view.SkipHidden, j.edits
+	if j.chosen = cmp.Or(in.Sheet, j.chosen); in.SkipHidden != nil {
 		j.view.SkipHidden = *in.SkipHidden
 	}
-	if j.sheet == wasSheet && j.view.SkipHidden == wasSkipping {
+	if j.chosen == wasSheet && j.view.SkipHidden == wasSkipping {
 		return nil
 	}
 	if err := b.readTable(b.Ledger.Policy.Load(), j); err != nil {
-		j.sheet, j.view.SkipHidden = wasSheet, wasSkipping
+		j.chosen, j.view.SkipHidden = wasSheet, wasSkipping
 		return err
 	}
-	if j.sheet != wasSheet {
-		j.hash = hashOf(j.data, j.sheet)
+	if j.chosen != wasSheet {
+		j.hash = hashOf(j.data, j.table.Sheet)
 	} else if !j.table.IsRearranged() {
 		j.edits = edited // Hidden rows have their places either way.
 	}

@@ -90,7 +90,7 @@ func (t *trial) showFed(l *line, row app.FeedRow) {
 	j := t.job
 	j.tried++
 	l.shown.store(row.Cells)
-	l.shown.added = row.Added
+	l.shown.added, l.shown.urgent = row.Added, row.Urgent
 	l.row.Doubt = nil // The feed has judged it.
 	t.flag(l, row.Errors, row.Doubts)
 	j.noteWords(row.Words)

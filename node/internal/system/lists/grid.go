@@ -25,23 +25,24 @@ const (
 
 // grid is what a trial shows: every row of the file with the values that will be stored.
 type grid struct {
-	rows        []*gridRow // in the file's order
-	order       []int      // as they are shown; nil until all rows are there
-	least, most []extreme  // by column
+	rows        []*gridRow  // in the file's order
+	order       []int       // as they are shown; nil until all rows are there
+	least, most []extreme   // by column
+	ranks       [][]extreme // by column, in the file's order
 }
 
 // gridRow keeps its texts in two strings, since a grid may have a million cells.
 type gridRow struct {
-	source        sheet.Row // without its cells, which shown, kinds and special describe
-	kinds         []sheet.Kind
-	special       []placedCell
-	passed        *passed // nil unless the next trial may reuse it
-	state         string
-	aside         sheet.Aside
-	edited        bool
-	values, shown string // of all cells, joined by cellEnd
-	marks         []cellMark
-	why, added    []string
+	source         sheet.Row // without its cells, which shown, kinds and special describe
+	kinds          []sheet.Kind
+	special        []placedCell
+	passed         *passed // nil unless the next trial may reuse it
+	state          string
+	aside          sheet.Aside
+	edited, urgent bool
+	values, shown  string // of all cells, joined by cellEnd
+	marks          []cellMark
+	why, added     []string
 }
 
 const cellEnd = "\x00"
@@ -59,7 +60,7 @@ type extreme struct {
 }
 
 func newGrid(columns int) grid {
-	return grid{least: make([]extreme, columns), most: make([]extreme, columns)}
+	return grid{least: make([]extreme, columns), most: make([]extreme, columns), ranks: make([][]extreme, columns)}
 }
 
 // add appends a row of the file. corrected is the same row with a person's edits.
@@ -133,11 +134,24 @@ func (r *gridRow) flag(state string, column int, why string) {
 
 // rank counts a number or a time among its column's extremes.
 func (g *grid) rank(index, column int, rank int64, text string) {
+	g.ranks[column] = append(g.ranks[column], extreme{rank: rank, index: index})
 	if least := &g.least[column]; least.text == "" || rank < least.rank {
 		*least = extreme{rank, index, text}
 	}
 	if most := &g.most[column]; most.text == "" || rank > most.rank {
 		*most = extreme{rank, index, text}
+	}
+}
+
+// doubtStrayDays marks a date that lies about a year from those above and below it, which lie close together.
+func (g *grid) doubtStrayDays(column int, why string) {
+	const day = 24 * 60 * 60 * 1000
+	apart := func(a, b extreme) int64 { return max(a.rank-b.rank, b.rank-a.rank) / day }
+	for i, ranks := 1, g.ranks[column]; i+1 < len(ranks); i++ {
+		if r := g.rows[ranks[i].index]; apart(ranks[i-1], ranks[i+1]) < 30 && apart(ranks[i-1], ranks[i]) > 330 && !r.edited {
+			r.flag(stateDoubtful, column+1, why)
+			r.passed = nil
+		}
 	}
 }
 
@@ -150,11 +164,13 @@ func (g *grid) finish(columns []api.ImportColumn) *api.ImportCounts {
 			extremes[g.least[i].index], extremes[g.most[i].index] = true, true
 		}
 	}
-	var first, edge, left, right, known []int
+	var wrong, first, edge, left, right, known []int
 	counts := map[string]int{}
 	for i, r := range g.rows {
 		switch counts[r.state]++; {
-		case r.edited || r.state == stateWrong || r.state == stateDoubtful:
+		case r.state == stateWrong:
+			wrong = append(wrong, i)
+		case r.edited || r.state == stateDoubtful:
 			first = append(first, i)
 		case extremes[i]:
 			edge = append(edge, i)
@@ -166,7 +182,7 @@ func (g *grid) finish(columns []api.ImportColumn) *api.ImportCounts {
 			right = append(right, i)
 		}
 	}
-	g.order = slices.Concat([]int{}, first, edge, left, right, known)
+	g.order = slices.Concat([]int{}, wrong, first, edge, left, right, known)
 	return &api.ImportCounts{Right: counts[stateRight], Doubtful: counts[stateDoubtful], Wrong: counts[stateWrong],
 		LeftOut: counts[stateLeftOut]}
 }
@@ -211,22 +227,23 @@ func (b *Lists) ImportRows(c policy.Caller, id, state string, offset, limit int)
 	if j.table == nil {
 		return api.ImportRows{}, errs.ErrState
 	}
-	show := domain.MaskText
-	if c.User == j.owner && j.only == nil {
-		show = func(text string) string { return text }
-	}
+	isOwn := c.User == j.owner && j.only == nil
 	out, limit := api.ImportRows{Trial: j.view.Trial, Items: []api.ImportRow{}}, min(cmp.Or(limit, 50), mostInPage)
 	for _, index := range j.grid.order {
 		if r := j.grid.rows[index]; state == "" || r.state == state {
 			if out.Total++; out.Total > offset && len(out.Items) < limit {
-				out.Items = append(out.Items, r.view(index, show))
+				out.Items = append(out.Items, r.view(index, isOwn || r.urgent && j.list.may(c)))
 			}
 		}
 	}
 	return out, nil
 }
 
-func (r *gridRow) view(index int, show func(string) string) api.ImportRow {
+func (r *gridRow) view(index int, unmasked bool) api.ImportRow {
+	show := domain.MaskText
+	if unmasked {
+		show = func(text string) string { return text }
+	}
 	out := api.ImportRow{Index: index, Sheet: r.source.Sheet, Row: r.source.Number, State: r.state, Why: r.why}
 	for _, added := range r.added {
 		out.Added = append(out.Added, show(added))

@@ -157,7 +157,7 @@ func TestExactlyWhatWasShownIsStored(t *testing.T) {
 	job := c.try("mediation", table)
 	shown := job.Trial
 	job = c.say(job, api.MappingInput{Edits: []api.ImportEdit{{Index: 0, Do: "correct_equal", Column: 5, Value: "20,000"}, {Index: 2, Do: "skip"}}})
-	c.wantColumn(job, 4, "2 right 20,000<约2 | 3 right 20,000<约2 | 4 left_out 1 | 5 wrong 30,000<3")
+	c.wantColumn(job, 4, "5 wrong 30,000<3 | 2 right 20,000<约2 | 3 right 20,000<约2 | 4 left_out 1")
 	if _, err := c.box.CommitImport(t.Context(), c.who, job.ID); !errors.Is(err, errs.ErrState) {
 		t.Fatalf("a wrong row is skipped unasked: %v", err)
 	}
@@ -173,6 +173,36 @@ func TestExactlyWhatWasShownIsStored(t *testing.T) {
 	c.wantColumn(again, 0, "5 wrong 丁 | 4 right 丙 | 2 left_out 甲 | 3 left_out 乙")
 	if !strings.Contains(again.Notes[0], "这个文件已由") {
 		t.Errorf("%q", again.Notes)
+	}
+}
+
+func TestSlipsOfUnitAndYearAreDoubted(t *testing.T) {
+	c := withCommittee(t)
+	job := c.try("mediation", workbook(t, caseRows(nil, "涉及金额（万元）", [2]any{"2025-01-01", 4.5}, [2]any{"2024-01-02", 1}, [2]any{"2025-01-03", 18000}),
+		shownAs("A1", "@")))
+	var page api.ImportRows
+	err := c.box.Call(t.Context(), c.who, "listImportRows", map[string]string{"id": job.ID, "state": "doubtful"}, nil, &page)
+	if err != nil || page.Total != 2 || page.Items[0].Cells[dateColumn].State != "doubtful" || page.Items[1].Cells[amountColumn].State != "doubtful" {
+		t.Errorf("%+v, %v", page, err)
+	}
+}
+
+func TestARosterOfTwoHalves(t *testing.T) {
+	c := newClerk(t)
+	job := c.try(lists.ListRosters, "2026年9月值班表\n日期,带班领导,白班,,日期,带班领导,白班\n9.4,leader01,duty01,,9月17日（中秋）,leader01,leader01\n")
+	c.wantColumn(job, 0, "3 right 2026-09-04<9.4 | 3 right 2026-09-17<9月17日（中秋）")
+	c.wantColumn(job, 3, "3 right 测试duty<duty01 | 3 right 测试leader<leader01")
+}
+
+func TestBothSidesInOneCell(t *testing.T) {
+	c := withCommittee(t)
+	c.bring("mediation", "当事人,纠纷类别,调解委员会\n冯某甲诉冯某乙,邻里纠纷,老杨调解室\n陈某丙 陈某丁,邻里纠纷,老杨调解室\n王与民,邻里纠纷,老杨调解室\n")
+	table, err := c.box.Export(t.Context(), "mediation")
+	fixture.Must(t, err)
+	for _, title := range []string{"冯某甲与冯某乙邻里", "陈某丙与陈某丁邻里", "王与民邻里"} {
+		if !strings.Contains(fmt.Sprint(table.Rows), title) {
+			t.Errorf("no case is called %s", title)
+		}
 	}
 }
 
@@ -230,12 +260,12 @@ func TestTheOfficesOwnSheetsAreEnough(t *testing.T) {
 	c := newClerk(t)
 	duty := c.who
 	c.who = c.box.Admin(domain.RoleSystemAdmin)
-	c.bring(lists.ListVillages, "序号,村名,书记,户数\n1,青溪村,王某,420\n2,白 鹭 村,李某,310\n", "不导入：书记")
+	c.bring(lists.ListVillages, "序号,村名,书记,户数\n1,青溪,王某,420\n2,白 鹭 村（原鹭山村）,李某,310\n", "不导入：书记")
 	c.bring(lists.ListStations, "站所名称,办公电话\n水利站,0575-87010000\n青溪村第一网格,\n")
 	c.refused(lists.ListVillages, "村名,户数\n青溪社区,420\n", "2 1", "本机已有“青溪村”")
 	p := c.box.Ledger.Policy.Load()
 	var got []string
-	for _, name := range []string{"青溪村", "白鹭村", "水利站", "青溪村第一网格"} {
+	for _, name := range []string{"青溪村", "鹭山村", "水利站", "青溪村第一网格"} {
 		o := p.ByCode[p.Places().Find(name)[0]]
 		got = append(got, o.Level+" in "+p.Name(o.Parent))
 	}

@@ -54,6 +54,7 @@ type ImportJob struct {
 	Record  envelope.RecordID
 	ended   chan struct{}
 	edits   edits
+	chosen  string // the sheet that a person had it read
 	uploader
 	feeding
 	wording
@@ -70,7 +71,7 @@ type uploader struct {
 // wording is what people said of the words of a table, and what they are asked.
 type wording struct {
 	answers            map[string]map[string]string // what words mean, by field
-	named              map[string]string            // fields by column, as said for earlier tables
+	named              map[string]string            // fields by column, as a feed remembers them
 	said               app.Said                     // for this table
 	asked              map[strangeWord]int          // words that no field knows, and their rows
 	answered, examples map[strangeWord]string
@@ -366,7 +367,7 @@ func (b *Lists) runImport(ctx context.Context, c policy.Caller, j *ImportJob) er
 	if j.feed != nil {
 		return b.runFeed(ctx, c, j)
 	}
-	if err := errors.Join(b.Ledger.Refresh(), b.keepWords(j, j.said.Columns)); err != nil {
+	if err := errors.Join(b.Ledger.Refresh(), b.keepWords(j, true)); err != nil {
 		return err
 	}
 	mapping := make([]string, len(j.mapping))

@@ -33,6 +33,7 @@ var laterColumn = regexp.MustCompile(`^(parties/\d+/(legal_rep|amount|represente
 // ledgerColumns adapts the list of mediation cases to the ledgers that committees keep.
 func (l *List) ledgerColumns() {
 	l.field(domain.FieldTitle).Required = false
+	l.field("accepted_on").Hints = []string{"时间", "日期"}
 	if outcome := l.field("outcome"); outcome != nil && len(l.Stages) > 0 {
 		for _, word := range slices.Concat(stageWords["mediating"], []string{"待调解", "继续调解", "仍在调解"}) {
 			if word != "否" {
@@ -44,7 +45,7 @@ func (l *List) ledgerColumns() {
 		sheet.Field{Key: columnTerms, Title: domain.Text{ZH: "协议内容", EN: "Terms"}, Type: sheet.TypeText, Whole: true,
 			Synonyms: []string{"调解协议内容", "协议主要内容", "调解协议主要内容", "主要协议内容", "达成协议内容", "协议内容摘要", "协议条款",
 				"协议要点", "协议事项", "协议内容及履行情况"}},
-		sheet.Field{Key: columnClosed, Title: domain.Text{ZH: "结案日期", EN: "Closed on"}, Type: sheet.TypeText, Whole: true,
+		sheet.Field{Key: columnClosed, Title: domain.Text{ZH: "结案日期", EN: "Closed on"}, Type: sheet.TypeText, Whole: true, Dated: true,
 			Synonyms: []string{"结案时间", "办结日期", "办结时间", "调结日期", "调结时间", "调解结束日期", "调解结束时间"}})
 	// Programs know columns by their place, so those that came with version 8 of the kind stand last.
 	var earlier, later []sheet.Field

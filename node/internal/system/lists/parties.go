@@ -18,6 +18,13 @@ import (
 // andOthers is how registers leave out the rest of a crowd.
 var andOthers = regexp.MustCompile(`等\s*\d*\s*[余多]?[人名户]`)
 
+var (
+	// betweenSides is how one cell names both sides: 冯雅琴诉冯建林.
+	betweenSides = regexp.MustCompile(`^(\p{Han}{2,4})(?:[诉与]| +| *[-—–]+ *)(\p{Han}{2,})$`)
+	// brokenRemark is a remark in brackets on a line of its own.
+	brokenRemark = regexp.MustCompile(`\s*\n\s*([(（])`)
+)
+
 // nameMarks part the names in one cell.
 func nameMarks(r rune) bool { return strings.ContainsRune("、，,；;\n", r) }
 
@@ -30,7 +37,14 @@ func (in *intake) splitParties(v map[string]any) {
 			if andOthers.MatchString(records.Text(v[path+"name"])) {
 				in.crowds++
 			}
-			names := strings.FieldsFunc(records.Text(v[path+"name"]), nameMarks)
+			cell := brokenRemark.ReplaceAllString(records.Text(v[path+"name"]), "$1")
+			if n == 0 && !slices.Contains(in.mapped, entryPath(group, 1)+"name") {
+				cell = betweenSides.ReplaceAllString(cell, "$1、$2")
+			}
+			names := strings.FieldsFunc(cell, nameMarks)
+			if len(names) == 1 {
+				v[path+"name"] = names[0]
+			}
 			if len(names) < 2 {
 				continue
 			}

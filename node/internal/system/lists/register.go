@@ -27,8 +27,9 @@ var registerCodes = map[string]map[string][]string{
 	"mediation_outcome": {
 		"written": {"调解成功", "达成协议", "书面协议"}, // 成功 alone is asked about
 		"oral":    {"口头协议"},
-		"failed":  {"调解不成功", "调解失败", "不成功", "未成功", "失败", "未达成协议"},
+		"failed":  {"调解不成功", "调解不成", "调解失败", "不成功", "未成功", "失败", "未达成协议"},
 	},
+	"event_source":      {"phone": {"来电"}, "window": {"来访"}, "grid": {"网格", "网格上报", "网格员上报"}, "police": {"110", "110联动"}},
 	matter.TableDispute: {"0804": {"民间借贷", "民间借贷纠纷", "借贷纠纷", "借款纠纷"}},
 }
 

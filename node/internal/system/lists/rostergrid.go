@@ -44,6 +44,9 @@ type shiftGrid struct{ shifts []*plannedShift }
 func rosterRows(t *sheet.Table, l *List) (table *sheet.Table, notes []domain.Text, err error) {
 	days := t.DayColumns()
 	if days == nil || days[0] == 0 {
+		if t, err = t.Stacked(); err != nil { // The second half of a month often stands beside the first.
+			return nil, nil, err
+		}
 		return shiftRows(t, l), nil, nil
 	}
 	cells, err := t.DayCells(days)

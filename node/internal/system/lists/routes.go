@@ -35,7 +35,7 @@ var divisionQuery = []route.Param{
 }
 
 var gridQuery = []route.Param{
-	{Name: "state", Kind: route.Text, Enum: []string{stateRight, stateDoubtful, stateWrong, stateLeftOut}},
+	{Name: "state", Kind: route.Text, Max: 16, Enum: []string{stateRight, stateDoubtful, stateWrong, stateLeftOut}},
 	{Name: "offset", Kind: route.Whole, Max: 4 * maxImportRows},
 	{Name: "limit", Kind: route.Whole, Max: mostInPage},
 }

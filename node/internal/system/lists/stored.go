@@ -104,7 +104,7 @@ func (form columnForm) text(v any) string {
 func (form columnForm) rankOf(v any) (int64, bool) {
 	if day, isText := v.(string); isText && form.field.Type == sheet.TypeDate {
 		at, err := time.Parse(time.DateOnly, day)
-		return at.Unix(), err == nil
+		return at.UnixMilli(), err == nil
 	}
 	n, isNumber := v.(int64)
 	return n, isNumber

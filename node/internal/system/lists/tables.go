@@ -69,9 +69,10 @@ type intake struct {
 	// row at hand that are nobody's.
 	answers map[string]map[string]string
 	unknown map[string]string
-	crowds  int      // names such as 李某等5人
-	former  int      // names of those who handled what is over, and have no account
-	live    standing // of the row at hand
+	doubts  map[string]domain.Text // about the row at hand, by field
+	crowds  int                    // names such as 李某等5人
+	former  int                    // names of those who handled what is over, and have no account
+	live    standing               // of the row at hand
 
 	rules    *policy.Policy      // p with the organisations of the rows so far
 	units    map[string][]string // the codes of those organisations, by name
@@ -178,7 +179,7 @@ func (b *Lists) fieldOf(def *domain.Definition, f *domain.Field, synonyms ...str
 	case f.Type == domain.TypeAccount:
 		out.Type, ok = sheet.TypeText, true
 	case f.Table == "accounts":
-		out.Type, ok = sheet.TypeWords, true
+		out.Type, out.People, ok = sheet.TypeWords, true, true
 	}
 	return out, ok
 }
@@ -262,6 +263,7 @@ func (b *Lists) peopleList(l *List) {
 }
 
 func personRow(in *intake, v map[string]any, wrong *errs.InputError) matter.Input {
+	v["name"] = withoutSpacing(records.Text(v["name"]))
 	username := in.loginOf(v, wrong)
 	policy.CheckUsername(wrong, "username", username)
 	if _, taken := in.p.Usernames[username]; taken {
@@ -474,12 +476,12 @@ func (in *intake) called(name string) []string {
 		in.people = map[string][]string{}
 		for id, acc := range in.p.Accounts {
 			if doesCasework(acc) {
-				full := in.box.Lookup.StaffName(id)
+				full := withoutSpacing(in.box.Lookup.StaffName(id))
 				in.people[full] = append(in.people[full], id.String())
 			}
 		}
 	}
-	return in.people[name]
+	return in.people[withoutSpacing(name)]
 }
 
 func (in *intake) account(wrong *errs.InputError, key, name string) string {
@@ -616,14 +618,15 @@ func dayColumn(f sheet.Field) sheet.Field {
 var registerNames = map[string][]string{
 	"title":     {"标题", "名称", "案由", "案名", "纠纷名称", "事项名称", "事件名称"},
 	"type":      {"类型", "类别", "纠纷类型", "事件类型", "隐患类型", "隐患种类"},
-	"village":   {"村", "村社", "村社区", "村居", "所在村", "所属村社"},
-	"facts":     {"简况", "案情", "案情简介", "简要案情", "基本案情", "纠纷简况", "纠纷简要情况", "基本情况"},
+	"village":   {"村", "村名", "属地", "村社", "村社区", "村居", "所在村", "所属村社"},
+	"facts":     {"简况", "案情", "主要内容", "事由", "案情简介", "简要案情", "基本案情", "纠纷简况", "纠纷简要情况", "基本情况"},
 	"content":   {"内容", "简况", "事件描述", "基本情况", "隐患描述", "隐患内容", "存在问题", "存在的问题", "处置经过"},
+	"place":     {"地点"},
 	"outcome":   {"结果", "处理结果", "办理结果"},
 	"amount":    {"金额", "涉案金额"},
 	"agreed_on": {"达成协议日期", "签订日期"},
 	"committee": {"调委会", "调解组织", "受理单位", "调委会名称"},
-	"assigned":  {"调解员姓名", "经办人", "经办", "承办人"},
+	"assigned":  {"调解员姓名", "经办人", "经办", "承办人", "调解人"},
 	"source":    {"受理方式", "纠纷来源", "来源"},
 
 	"contact":       {"联系人", "企业负责人", "现场负责人"},
@@ -633,7 +636,7 @@ var registerNames = map[string][]string{
 	"rectify_by":    {"整改时限", "完成时限", "整改完成时限", "整改完成日期"},
 	"grade":         {"等级", "级别", "隐患等级"},
 	"measures":      {"整改措施", "整改意见", "处置措施", "采取措施"},
-	"result":        {"整改结果", "整改落实情况"},
+	"result":        {"整改结果", "整改落实情况", "处理情况"},
 
 	"plan":    {"突发事件类型", "事件类型", "灾种", "灾害类型"},
 	"level":   {"响应等级", "事件等级"},
@@ -754,8 +757,15 @@ func (in *intake) fillVillage(l *List, v map[string]any) {
 	if in.mapped == nil || len(l.Stages) == 0 || slices.Contains(in.mapped, domain.FieldVillage) || l.field(domain.FieldVillage) == nil {
 		return
 	}
-	if village := in.villages.In(records.Text(v["place"]), records.Text(v[domain.FieldTitle])); village != "" {
+	place := records.Text(v["place"])
+	village := in.villages.In(place, records.Text(v[domain.FieldTitle]))
+	if found := in.places.Find(place); village == "" && len(found) == 1 && in.p.ByCode[found[0]].Level == domain.LevelVillage {
+		village = found[0]
+	}
+	if village != "" {
 		v[domain.FieldVillage] = village
+	} else if place != "" {
+		in.doubts = map[string]domain.Text{"place": policy.NoVillage}
 	}
 }
 

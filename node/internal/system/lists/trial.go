@@ -13,6 +13,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
 	"github.com/fengqiao/fengqiao/node/internal/lib/errs"
 	"github.com/fengqiao/fengqiao/node/internal/lib/sheet"
+	"github.com/fengqiao/fengqiao/node/internal/lib/wire"
 )
 
 // trial is one pass over a table that writes nothing. It leaves the job with the grid and with the rows that a commit writes.
@@ -256,9 +257,12 @@ func (t *trial) tryRecord(l *line, p *passed) {
 	b, c, j, in, values, r := t.box, t.caller, t.job, t.in, l.record.Values, &p.row
 	var wrong errs.InputError
 	in.number, in.files, in.unknown, in.live = l.row.Number, nil, nil, standing{}
-	in.crowds, in.former, in.renamed = 0, 0, 0
+	in.crowds, in.former, in.renamed, in.doubts = 0, 0, 0, nil
 	isRecent := j.stateOfRecent(values, t.now)
 	read := maps.Clone(values)
+	if j.takesTitleFromContent() && values["content"] != nil {
+		values[domain.FieldTitle] = wire.TitleOf(records.Text(values["content"]))
+	}
 	r.number = records.Text(values[numberColumn])
 	r.In = j.list.row(in, values, &wrong)
 	delete(r.In.Fields, numberColumn)
@@ -268,6 +272,9 @@ func (t *trial) tryRecord(l *line, p *passed) {
 	var made *domain.Record
 	if err == nil {
 		t.showInput(l, read, r.In.Fields)
+		for field, why := range in.doubts {
+			l.shown.flag(stateDoubtful, slices.Index(j.mapping, field)+1, why.In(c.Lang))
+		}
 		made, err = b.rehearse(in, c, j.list, r)
 	}
 	if err == nil && len(r.files) > 0 && !j.list.mayAttach(in.p, c, made) {
@@ -364,6 +371,8 @@ func (t *trial) finish(p *policy.Policy) (err error) {
 	return nil
 }
 
+var strayDay = domain.Text{ZH: "与上下两行相差约一年或更久，请核对年份", EN: "It lies a year or more from the rows around it. Check the year."}
+
 func (t *trial) finishList() ([]domain.Text, error) {
 	j, in := t.job, t.in
 	before := t.twins.conclude()
@@ -375,6 +384,11 @@ func (t *trial) finishList() ([]domain.Text, error) {
 			why = domain.Text{ZH: "表中没有要导入的新内容", EN: "The table has nothing new to import."}
 		}
 		j.wrong(api.ImportError{Row: 1, Message: why.In(t.caller.Lang)})
+	}
+	for column, key := range j.mapping {
+		if f := j.list.field(key); f != nil && !f.Future && (f.Type == sheet.TypeDate || f.Type == sheet.TypeDateTime) {
+			j.grid.doubtStrayDays(column, strayDay.In(t.caller.Lang))
+		}
 	}
 	j.countFiles()
 	for _, note := range t.conv.Notes() {

@@ -2,6 +2,7 @@ package lists
 
 import (
 	"cmp"
+	"regexp"
 	"slices"
 	"strings"
 
@@ -71,9 +72,24 @@ func (b *Lists) organisationList(l *List) {
 	}
 }
 
+var (
+	// otherName is a former name, or that of a second office, in brackets: 白鹭村（原鹭山村）.
+	otherName   = regexp.MustCompile(`^(\p{Han}+)[(（](?:原名?)?(\p{Han}+(?:村|社区|办|所|站|中心))[)）]$`)
+	villageKind = regexp.MustCompile(`([村区居场队会]|[^\p{Han}])$`)
+)
+
 // organisationRow turns a row into the input that creates the unit.
 func organisationRow(in *intake, v map[string]any, level string, wrong *errs.InputError) matter.Input {
 	code, name := records.Text(v["code"]), withoutSpacing(records.Text(v["name"]))
+	if m := otherName.FindStringSubmatch(name); m != nil && code == "" && v["aliases"] == nil {
+		name, v["aliases"] = m[1], []string{m[2]}
+	}
+	if level == domain.LevelVillage && !villageKind.MatchString(name) {
+		name += "村"
+	}
+	if phone := records.Text(v["phone"]); phone != "" && !domain.ValidPhone(domain.NormalPhone(phone)) {
+		in.doubts = map[string]domain.Text{"phone": {ZH: "不像一个电话号码；它会向群众公开", EN: "It does not look like one telephone number, and is public."}}
+	}
 	if v["name"] = name; v["level"] == nil && level == domain.LevelStation && strings.HasSuffix(name, "网格") {
 		v["level"] = domain.LevelGrid
 	}

@@ -116,8 +116,16 @@ func (j *ImportJob) fixed() ([]sheet.Field, map[string]any) {
 		if v := j.answers[f.Key][wholeTable]; v != "" && !slices.Contains(j.mapping, f.Key) {
 			f.Required, same[f.Key] = false, v
 		}
+		if f.Key == domain.FieldTitle && j.takesTitleFromContent() {
+			f.Required = false
+		}
 	}
 	return fields, same
+}
+
+// takesTitleFromContent reports a ledger of matters that says what happened, and names nothing.
+func (j *ImportJob) takesTitleFromContent() bool {
+	return len(j.list.Stages) > 0 && slices.Contains(j.mapping, "content") && !slices.Contains(j.mapping, domain.FieldTitle)
 }
 
 // missing asks for required values that no column has, where one can be chosen.
@@ -218,7 +226,8 @@ const (
 	maxAnswers = 500                  // of a field
 )
 
-// columnWords stands in place of a field for what was said of columns.
+// columnWords stands in place of a field for the mappings that people have changed, by the hash of their header.
+// A heading alone would not do, since it may mean something else in another table.
 const columnWords = "#columns"
 
 // recallWords gives a job what was said of the words and columns of its list before.
@@ -231,7 +240,6 @@ func (b *Lists) recallWords(j *ImportJob) error {
 	}
 	var err error
 	j.answers, err = b.keptWords(j.list.id)
-	j.named = j.answers[columnWords]
 	return err
 }
 
@@ -259,7 +267,7 @@ func (b *Lists) learnWords(j *ImportJob, answers map[string]map[string]string) e
 	for _, words := range j.answers {
 		maps.DeleteFunc(words, func(_, meaning string) bool { return meaning == "" })
 	}
-	return b.keepWords(j, nil)
+	return b.keepWords(j, false)
 }
 
 // addWords begins a field's words anew if they become too many.
@@ -272,8 +280,12 @@ func addWords(to, more map[string]map[string]string) {
 	}
 }
 
-// keepWords adds a job's answers, and the columns that are given, to what is kept for its list.
-func (b *Lists) keepWords(j *ImportJob, columns map[string]string) error {
+// keepWords adds a job's answers to what is kept for its list.
+func (b *Lists) keepWords(j *ImportJob, withMapping bool) error {
+	columns := map[string]string{}
+	if withMapping && len(j.said.Columns) > 0 {
+		columns[hashOf(nil, strings.Join(j.table.Header, "\n"))] = strings.Join(j.mapping, " ")
+	}
 	if len(j.said.Answers)+len(columns) == 0 {
 		return nil
 	}
@@ -283,9 +295,9 @@ func (b *Lists) keepWords(j *ImportJob, columns map[string]string) error {
 	}
 	addWords(kept, j.said.Answers)
 	addWords(kept, map[string]map[string]string{columnWords: columns})
-	for field, words := range kept {
+	for _, words := range kept {
 		maps.DeleteFunc(words, func(word, meaning string) bool { // The next table may be another committee's.
-			return word == wholeTable || word == recentRows || meaning == "" && field != columnWords
+			return word == wholeTable || word == recentRows || meaning == ""
 		})
 	}
 	body, err := json.Marshal(kept)

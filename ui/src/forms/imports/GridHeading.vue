@@ -2,6 +2,7 @@
 // A column of the trial: its heading, its field, and its smallest and largest value.
 import { computed } from 'vue'
 import type { Import } from '../../shared/types'
+import { openList } from './trial'
 import { t } from './words'
 
 const props = defineProps<{ job: Import; column: Import['columns'][number]; disabled: boolean }>()
@@ -14,7 +15,7 @@ const proposed = computed(() => !props.column.field && props.job.fields.find((f)
     <b>{{ column.header || t('grid.noHeading') }}</b>
     <select
       :value="column.field" :disabled="disabled" :aria-label="t('grid.fieldOf', { column: column.header })"
-      @change="emit('choose', ($event.target as HTMLSelectElement).value)"
+      @change="emit('choose', ($event.target as HTMLSelectElement).value)" @keydown.up.down="openList"
     >
       <option value="">{{ t(job.live ? 'grid.intoNote' : 'import.leave') }}</option>
       <option v-for="f in job.fields" :key="f.key" :value="f.key">{{ f.required ? `${f.title} *` : f.title }}</option>

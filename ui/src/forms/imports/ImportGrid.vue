@@ -31,6 +31,9 @@ const { data: page, problem } = useResource(
 )
 watch(page, (now) => { if (now && !now.items.length && offset.value) offset.value = 0 })
 const rows = computed(() => page.value?.items.filter((row) => row.cells.length === props.job.columns.length) ?? [])
+const isUnused = (column: number) => props.job.columns[column].field === (props.job.live ? 'ignore' : '')
+// A wide table hides most of its cells, so each row names those that need a look.
+const flagged = (row: Row) => row.cells.flatMap((cell, i) => (cell.why ? [i] : []))
 const hasAdded = computed(() => rows.value.some((row) => row.added?.length))
 
 const table = ref<HTMLTableElement>()
@@ -83,7 +86,7 @@ async function edit(row: Row, change: Omit<Schemas['ImportEdit'], 'index'>) {
           </tr>
         </thead>
         <tbody>
-          <tr v-for="(row, n) in rows" :key="row.index" :class="row.state">
+          <tr v-for="(row, n) in rows" :key="row.index" :class="`is-${row.state}`">
             <th scope="row" class="place">
               <span class="num">{{ row.sheet }} {{ row.row }}</span>
               <button
@@ -92,11 +95,13 @@ async function edit(row: Row, change: Omit<Schemas['ImportEdit'], 'index'>) {
               >
                 {{ t(row.state === 'left_out' ? 'grid.take' : 'grid.skip') }}
               </button>
-              <small v-if="row.state !== 'right' && !row.why" class="why">{{ t(`grid.${row.state}`) }}</small>
+              <button v-for="i in flagged(row)" :key="i" type="button" class="why" tabindex="-1" @click="open(row, i)">
+                {{ row.cells[i].state === 'wrong' ? '✕' : '▲' }} {{ job.columns[i].header }}
+              </button>
               <small v-for="why in row.why" :key="why" class="why">{{ why }}</small>
             </th>
             <GridCell
-              v-for="(cell, i) in row.cells" :key="i" :cell="cell" :column="job.columns[i]" :unused="!job.columns[i].field && !job.live"
+              v-for="(cell, i) in row.cells" :key="i" :cell="cell" :column="job.columns[i]" :unused="isUnused(i)"
               :editing="editing && isCurrent(row, i)" :tab-stop="isTabStop(row, n, i)" :busy="busy"
               @open="open(row, i)" @close="close" @move="(e) => move(n, i, e)"
               @correct="(how, value) => edit(row, { do: how, column: i + 1, value })"
@@ -122,9 +127,10 @@ table.data :deep(:is(th, td)) { vertical-align: top; }
 thead { position: sticky; top: 0; z-index: 2; background: var(--inset); }
 table.data .place { position: sticky; left: 0; z-index: 1; min-width: 96px; max-width: 200px; background: var(--inset); font-weight: 400; }
 .why, .added small { display: block; }
+button.why { padding: 0; border: 0; background: none; font-size: 12px; text-align: left; cursor: pointer; }
 .added { min-width: 200px; color: var(--soft); }
-.doubtful .why { color: var(--amber); }
-.wrong .why { color: var(--red); }
-.left_out { color: var(--soft); }
-.left_out :deep(td) { background: var(--inset); }
+.is-doubtful .why { color: var(--amber); }
+.is-wrong .why { color: var(--red); }
+.is-left_out { color: var(--soft); }
+.is-left_out :deep(td) { background: var(--inset); }
 </style>

@@ -2,7 +2,7 @@
 // Words of the table that no field knows: one answer serves every cell that
 // holds the word, and the next file.
 import type { Import } from '../../shared/types'
-import { recentRows } from './trial'
+import { openList, recentRows } from './trial'
 import { t } from './words'
 
 type Question = NonNullable<Import['questions']>[number]
@@ -22,7 +22,7 @@ function wording(q: Question) {
     <h3 v-if="!earlier">{{ t('ask.title') }}</h3>
     <label v-for="q in questions" :key="`${q.field} ${q.value}`" class="row">
       <span class="word">{{ wording(q) }}</span>
-      <select :value="q.answer ?? ''" :disabled="busy" @change="answer(q, $event)">
+      <select :value="q.answer ?? ''" :disabled="busy" @change="answer(q, $event)" @keydown.up.down="openList">
         <option value="">{{ t('ask.choose') }}</option>
         <option v-for="c in q.choices" :key="c.value" :value="c.value">{{ c.title }}</option>
       </select>

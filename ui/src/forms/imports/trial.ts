@@ -61,3 +61,11 @@ export const recentRows = '≤60'
 export const mustAnswer = (job: Import) => job.questions?.some((q) => q.value === recentRows) ?? false
 
 export const asFile = (picked: File) => ({ query: { name: picked.name }, file: { data: picked, type: 'application/octet-stream' } })
+
+/** An arrow key would choose the next option of a closed list at once, and the box remembers a choice. */
+export function openList(e: KeyboardEvent) {
+  const list = e.target as HTMLSelectElement
+  if (!('showPicker' in list)) return
+  e.preventDefault()
+  list.showPicker()
+}
