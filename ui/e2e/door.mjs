@@ -25,6 +25,9 @@ export default async function ({ url, context, signIn, test }) {
     const card = duty.getByRole('region', { name: '12345 热线' })
     const table = '工单编号,诉求内容,所属村社,联系电话\nSX-1,村口路灯不亮（虚构）,枫源村,13905850777\n,没有编号,,\n'
     await card.locator('input[type=file]').setInputFiles({ name: '今日工单.csv', mimeType: 'text/csv', buffer: Buffer.from(table) })
+    await card.getByRole('button', { name: '跳过有错误的 1 行，导入其余 1 行' }).click()
+    await card.getByRole('dialog').getByText('新工单 1，补充 0，已有 0，失败 1').waitFor()
+    await card.getByRole('dialog').getByRole('button', { name: '关闭' }).click()
     await card.getByText('新工单 1，补充 0，已有 0，失败 1').waitFor()
     const { rows } = await (await post('tickets', { tickets: [{ number: 'SX-1', content: '村口路灯不亮（虚构）' }] })).json()
     assert(rows[0].outcome === 'same', `the same number by request is ${rows[0].outcome}`)
@@ -65,7 +68,7 @@ export default async function ({ url, context, signIn, test }) {
     await card.getByText('看不懂“jjcd”里的“二级”').waitFor()
     await look(admin, 'unclear')
     await card.getByRole('button', { name: '对应字段' }).click()
-    await dialog.getByText('看不懂“jjcd”里的“二级”').waitFor()
+    await dialog.getByLabel('“二级”').waitFor()
     const table = '接警单号,警情描述,办结时限,处理状态\nJ-2,有人在河边烧垃圾，烟很大（虚构）,48小时,已办结\n'
     await dialog.locator('input[type=file]').setInputFiles({ name: '样例.csv', mimeType: 'text/csv', buffer: Buffer.from(table) })
     await dialog.getByLabel('“警情描述”对应的字段').selectOption('content')

@@ -102,7 +102,7 @@ func sheetFields(s *integration.System) (out []sheet.Field) {
 		out = append(out, sheet.Field{Key: f.key, Title: f.title, Synonyms: names, Hints: strings.Fields(f.key + " " + f.hints),
 			Required: isRequired(f.key), Several: true, Type: sheet.TypeText, Max: mostChars, Whole: true})
 	}
-	return append(out, sheet.Field{Key: keyIgnore, Title: text("不保存", "Do not store"), Several: true, Whole: true})
+	return append(out, sheet.Field{Key: keyIgnore, Title: text("不保存", "Do not store"), Several: true, Whole: true, Helper: true})
 }
 
 // namedColumns returns the fields that people have given to a system's columns. One without a field goes into the note.

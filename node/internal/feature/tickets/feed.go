@@ -81,6 +81,9 @@ func (f *feed) showCells(l layout, row sheet.Row, t *ticket, out *app.FeedRow) {
 	stored := maps.Clone(t.text)
 	stored[keyUrgency], stored[keyState], stored[keyVillage] = f.titleOf(keyUrgency, t.level), f.titleOf(keyState, t.state), p.Name(t.village)
 	stored["confidential"] = map[bool]domain.Text{true: text("保密", "Confidential"), false: text("不保密", "Open")}[t.confidential()].In(f.lang)
+	if phone := domain.NormalPhone(t.text["phone"]); domain.ValidPhone(phone) {
+		stored["phone"] = phone
+	}
 	if t.text[keyContent] != "" {
 		_, values := t.fields(f.system)
 		stored["title"], _ = values["title"].(string)

@@ -178,7 +178,8 @@ func TestDoubtfulRowsOfAFolderWaitForTheDesk(t *testing.T) {
 			entered = append(entered, number)
 		}
 	}
-	if fmt.Sprint(entered) != "[F-1 F-3 F-4]" || len(h.waiting()) != 1 || h.waiting()[0].Rows != 2 || h.RaisedAlarms(records.ReasonDanger) != 2 {
+	if fmt.Sprint(entered) != "[F-1 F-3 F-4]" || len(h.waiting()) != 1 || h.waiting()[0].Rows != 2 ||
+		h.RaisedAlarms(records.ReasonDanger) != 2 {
 		t.Fatalf("entered %v, waiting %+v, %d alarms", entered, h.waiting(), h.RaisedAlarms(records.ReasonDanger))
 	}
 	var inbox any

@@ -128,10 +128,6 @@ func exact(digits string) (*big.Rat, bool) {
 	return new(big.Rat).SetString(ungroup(digits))
 }
 
-func powerOfTen(power int) *big.Rat {
-	return new(big.Rat).SetInt(new(big.Int).Exp(big.NewInt(10), big.NewInt(int64(power)), nil))
-}
-
 // decimalOf gives a number in decimal digits, without zeros at its end.
 func decimalOf(n *big.Rat) string {
 	return strings.TrimSuffix(strings.TrimRight(n.FloatString(12), "0"), ".")

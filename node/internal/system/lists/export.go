@@ -71,6 +71,9 @@ var addedLists = []string{"service", "goods", "group", "danger_zone", "data_requ
 // it takes.
 func (b *Lists) exportOf(p *policy.Policy, id string, header []string) (*List, error) {
 	l, err := b.ListOf(p, id, header)
+	if err == nil && l.offered != nil { // Its matters are exported with their kind.
+		return nil, errs.ErrUnknownKind
+	}
 	def, _, known := p.Kind(id)
 	if !errors.Is(err, errs.ErrUnknownKind) || !known || !policy.IsMatter(def) {
 		return l, err

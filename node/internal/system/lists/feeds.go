@@ -47,7 +47,7 @@ func (i importer) Try(c policy.Caller, kind string, feed app.Feed, file app.Feed
 func (b *Lists) feedList(p *policy.Policy, id string) *List {
 	at := slices.IndexFunc(b.feeds, func(kind app.FeedKind) bool { return kind.ID == id })
 	def, _, known := p.Kind(records.KindEvent)
-	if at < 0 || !known {
+	if _, _, isKind := p.Kind(id); at < 0 || !known || isKind {
 		return nil
 	}
 	kind := &b.feeds[at]

@@ -1,6 +1,7 @@
 package lists_test
 
 import (
+	"crypto/sha256"
 	"errors"
 	"fmt"
 	"strings"
@@ -156,7 +157,8 @@ func TestExactlyWhatWasShownIsStored(t *testing.T) {
 		"乙,邻里纠纷,老杨调解室,2024-03-02,约2,调解中\n丙,邻里纠纷,老杨调解室,2024-03-03,1,调解成功\n丁,邻里纠纷,老杨调解室,昨天,3,调解成功\n"
 	job := c.try("mediation", table)
 	shown := job.Trial
-	job = c.say(job, api.MappingInput{Edits: []api.ImportEdit{{Index: 0, Do: "correct_equal", Column: 5, Value: "20,000"}, {Index: 2, Do: "skip"}}})
+	job = c.say(job, api.MappingInput{Edits: []api.ImportEdit{{Index: 0, Do: "correct_equal", Column: 5, Value: "20,000"},
+		{Index: 2, Do: "skip"}}})
 	c.wantColumn(job, 4, "5 wrong 30,000<3 | 2 right 20,000<约2 | 3 right 20,000<约2 | 4 left_out 1")
 	if _, err := c.box.CommitImport(t.Context(), c.who, job.ID); !errors.Is(err, errs.ErrState) {
 		t.Fatalf("a wrong row is skipped unasked: %v", err)
@@ -178,11 +180,12 @@ func TestExactlyWhatWasShownIsStored(t *testing.T) {
 
 func TestSlipsOfUnitAndYearAreDoubted(t *testing.T) {
 	c := withCommittee(t)
-	job := c.try("mediation", workbook(t, caseRows(nil, "涉及金额（万元）", [2]any{"2025-01-01", 4.5}, [2]any{"2024-01-02", 1}, [2]any{"2025-01-03", 18000}),
-		shownAs("A1", "@")))
+	job := c.try("mediation", workbook(t, caseRows(nil, "涉及金额（万元）", [2]any{"2025-01-01", 4.5}, [2]any{"2024-01-02", 1},
+		[2]any{"2025-01-03", 18000}), shownAs("A1", "@")))
 	var page api.ImportRows
 	err := c.box.Call(t.Context(), c.who, "listImportRows", map[string]string{"id": job.ID, "state": "doubtful"}, nil, &page)
-	if err != nil || page.Total != 2 || page.Items[0].Cells[dateColumn].State != "doubtful" || page.Items[1].Cells[amountColumn].State != "doubtful" {
+	if err != nil || page.Total != 2 || page.Items[0].Cells[dateColumn].State != "doubtful" ||
+		page.Items[1].Cells[amountColumn].State != "doubtful" {
 		t.Errorf("%+v, %v", page, err)
 	}
 }
@@ -221,6 +224,23 @@ func TestAGrowingLedgerBringsOnlyItsNewRows(t *testing.T) {
 	}
 }
 
+// Earlier releases drew the ids of rows at random, as an import of dossiers does.
+func TestAFileThatAnEarlierReleaseImportedIsRefusedUntilThatIsUndone(t *testing.T) {
+	c := newClerk(t)
+	old, err := c.box.System.Lists.Importer().Begin(c.who, "event")
+	fixture.Must(t, errors.Join(err, old.Add("", map[string]any{"title": "井盖破损", "type": "01"}, nil)))
+	wait, err := old.Start("list.csv", fmt.Sprintf("%x", sha256.Sum256([]byte(twoCalls))))
+	if err != nil || wait() != "" {
+		t.Fatal(err)
+	}
+	job := c.say(c.try("event", twoCalls), api.MappingInput{SkipWrong: new(true)})
+	if job.State != "mapping" || job.Counts.LeftOut != 2 || !strings.Contains(job.Errors[0].Message, "这个文件已由测试duty于 2026-03-02 导入") {
+		t.Fatalf("%s: %+v", job.State, job.Errors)
+	}
+	c.undo(api.Import{ID: old.ID()})
+	c.bring("event", twoCalls)
+}
+
 func TestTwoImportsThatWereBothTriedDoubleNothing(t *testing.T) {
 	c := newClerk(t)
 	roster := "日期,班次,带班领导,值班人员\n2026-09-05,白班,leader01,duty01\n"
@@ -253,6 +273,9 @@ func TestASummarySheetIsNotMovedInAgain(t *testing.T) {
 	fixture.Must(t, err)
 	if m := brought(c.box, c.who); m.Problem != "" || listOfMove(c.box, m, "tickets").State != "done" || listed(c.box) != 2 {
 		t.Errorf("%d matters after %+v", listed(c.box), m)
+	}
+	if _, err := c.box.Export(t.Context(), "tickets"); !errors.Is(err, errs.ErrUnknownKind) {
+		t.Errorf("tickets are exported as a list: %v", err)
 	}
 }
 

@@ -304,7 +304,7 @@ func (b *Lists) start(c policy.Caller, j *ImportJob, trial int) error {
 	if trial != 0 && trial != j.view.Trial {
 		return &errs.Changed{}
 	}
-	j.view.State, j.ended = "running", make(chan struct{})
+	j.view.State, j.ended, j.grid = "running", make(chan struct{}), grid{} // The grid would hold on to every row that is written.
 	c.Key = ""
 	b.Ledger.Added.Jobs.Go("lists.import", func() {
 		defer close(j.ended)

@@ -50,7 +50,8 @@ func (t *trial) reuse(index int, last []*gridRow) bool {
 
 // mayReuse reports whether a record's result depends on its own row alone.
 func (t *trial) mayReuse(group []*line, p *passed) bool {
-	return t.twins != nil && len(group) == 1 && !group[0].shown.hasMerged() && !p.twin.IsZero() && t.job.Bundle == nil && t.job.drawn.total == 0
+	return t.twins != nil && len(group) == 1 && !group[0].shown.hasMerged() && !p.twin.IsZero() &&
+		t.job.Bundle == nil && t.job.drawn.total == 0
 }
 
 func (r *gridRow) hasMerged() bool {

@@ -55,7 +55,7 @@ func (t *trial) newTwins() (*twins, error) {
 }
 
 // idOf hashes what a record's rows say before any correction. Its state does not count, since a ledger's rows end in time.
-// The id begins with the matter's day, as others begin with their time. It is exact if the row has a day or a number.
+// It is exact if the row has a day or a number. The id begins with that, so that a ledger's records lie together in the store.
 func (w *twins) idOf(group []*line) (id envelope.RecordID, exact bool) {
 	t := w.trial
 	w.mac.Reset()
@@ -76,12 +76,24 @@ func (w *twins) idOf(group []*line) (id envelope.RecordID, exact bool) {
 		}
 		if since, _ := r.Values[columnSince].(int64); i == 0 {
 			day = max(0, since, ledger.CameUp(&domain.Record{Import: leftOut, Open: r.Values}))
-			exact = day > 0 || r.Values[numberColumn] != nil
+			if exact = day > 0 || r.Values[numberColumn] != nil; day == 0 {
+				day = serialOf(records.Text(r.Values[numberColumn]))
+			}
 		}
 	}
 	binary.BigEndian.PutUint64(id[:], uint64(day)<<16)
 	copy(id[6:], w.mac.Sum(nil))
 	return id, exact
+}
+
+// serialOf returns the last nine digits of a number.
+func serialOf(number string) (serial int64) {
+	for _, c := range number {
+		if c >= '0' && c <= '9' {
+			serial = (serial*10 + int64(c-'0')) % 1e9
+		}
+	}
+	return serial
 }
 
 // next derives another id from one that is in use.

@@ -53,6 +53,8 @@ func (b *Lists) questions(c policy.Caller, p *policy.Policy, j *ImportJob, rows 
 			q.Header = j.table.Header[at]
 		} else if f := j.list.field(w.field); f != nil {
 			q.Header = f.Title.In(c.Lang)
+		} else { // A feed asks about sheets too.
+			q.Header = domain.Text{ZH: "工作表", EN: "Sheet"}.In(c.Lang)
 		}
 		if q.Choices = b.choices(c, p, j, w); len(q.Choices) > 0 {
 			out = append(out, q)

@@ -52,7 +52,7 @@ export const t = dictionary({
   sampleUpload: { zh: '上传样例', en: 'Upload a sample' },
   sampleHint: {
     zh: '没有上传时，显示对方最近发来的，姓名、号码和内容只显示开头。样例不会生成工单。',
-    en: 'Without an upload you see what the system sent last, with only the beginning of names, numbers and texts. A sample makes no tickets.',
+    en: 'Without an upload you see what the system sent last, with names, numbers and texts cut short. A sample makes no tickets.',
   },
   noUndo: { zh: '工单导入后立即进入办理，不能整批撤销', en: 'Imported tickets are live at once, and cannot be undone together.' },
   rowsWait: { zh: '{n} 行有疑问，核对后才登记', en: '{n} doubtful {n|row waits|rows wait} to be checked' },

@@ -55,7 +55,8 @@ function enter(e: KeyboardEvent) {
     </div>
     <button
       v-else type="button" class="value" data-cell :tabindex="tabStop ? 0 : -1" :title="isLong() ? cell.value : undefined"
-      :aria-label="cell.value ? undefined : t('grid.empty', { column: column.header })" @click="emit('open')" @keydown="emit('move', $event)"
+      :aria-label="cell.value ? undefined : t('grid.empty', { column: column.header })"
+      @click="emit('open')" @keydown="emit('move', $event)"
     >
       <span>{{ cell.value }}</span>
     </button>
@@ -73,7 +74,9 @@ td.long, td.doubtful, td.wrong { min-width: 200px; }
 td.unused { color: var(--soft); font-style: italic; }
 td.doubtful { background: var(--amber-pale) !important; }
 td.wrong { background: var(--red-pale) !important; }
-.value { width: 100%; min-height: 24px; padding: 0; border: 0; background: none; color: inherit; font: inherit; text-align: left; cursor: text; }
+.value {
+  width: 100%; min-height: 24px; padding: 0; border: 0; background: none; color: inherit; font: inherit; text-align: left; cursor: text;
+}
 .value span, .shown { display: -webkit-box; overflow: hidden; -webkit-box-orient: vertical; -webkit-line-clamp: 3; }
 .shown { color: var(--soft); }
 .why, .green { display: block; }
