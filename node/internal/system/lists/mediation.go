@@ -33,7 +33,9 @@ var laterColumn = regexp.MustCompile(`^(parties/\d+/(legal_rep|amount|represente
 // ledgerColumns adapts the list of mediation cases to the ledgers that committees keep.
 func (l *List) ledgerColumns() {
 	l.field(domain.FieldTitle).Required = false
-	l.field("accepted_on").Hints = []string{"时间", "日期"}
+	if accepted := l.field("accepted_on"); accepted != nil { // The first versions of the kind lack it.
+		accepted.Hints = []string{"时间", "日期"}
+	}
 	if outcome := l.field("outcome"); outcome != nil && len(l.Stages) > 0 {
 		for _, word := range slices.Concat(stageWords["mediating"], []string{"待调解", "继续调解", "仍在调解"}) {
 			if word != "否" {
