@@ -201,8 +201,11 @@ func (f *feed) Enter(ctx context.Context, c policy.Caller, file string, said app
 			}
 		}
 		for _, row := range left {
-			if t := row.(*ticket); t.aside == "" { // It is wrong. What a person skipped, they have read.
+			switch t := row.(*ticket); t.aside { // What a person skipped, they have read.
+			case "": // It is wrong.
 				err = errors.Join(err, enter(t))
+			case sheet.AsideHidden, sheet.AsideStruck, sheet.AsideNote:
+				err = errors.Join(err, b.ringRefused(ctx, s, t))
 			}
 		}
 		return err

@@ -134,6 +134,28 @@ func TestTheAlarmThatTheTrialAnnouncesRings(t *testing.T) {
 	}
 }
 
+func TestACryInARowThatTheTrialLeavesOutRings(t *testing.T) {
+	t.Parallel()
+	h := connect(apptest.New(t), "hotline")
+	var job api.Import
+	table := "工单编号,诉求内容,来电人\nC-1,路灯不亮,王某\n注：,老人被困在屋顶，救命,\n"
+	h.must(h.try(h.People["duty"], "tryTickets", "a.csv", []byte(table), &job))
+	if h.commit(h.People["duty"], job); job.Counts.LeftOut != 1 || h.RaisedAlarms(records.ReasonDanger) != 1 {
+		t.Errorf("%+v, and %d alarms ring", job.Counts, h.RaisedAlarms(records.ReasonDanger))
+	}
+}
+
+func TestTheDeskCanEndAWaitWithoutImporting(t *testing.T) {
+	t.Parallel()
+	h, put, left := watched(t)
+	put("工单编号,诉求内容,办理期限\nD-1,井盖丢了,尽快\n")
+	table := map[string]string{"id": h.key.ID, "table": h.waiting()[0].ID}
+	h.must(h.Call(t.Context(), h.People["duty"], "dropWaitingTickets", table, nil, nil))
+	if len(h.waiting()) > 0 || len(left()) != 1 || h.ticket("D-1") != nil {
+		t.Errorf("%+v wait, and %q is left", h.waiting(), left())
+	}
+}
+
 // watched gives a hotline a folder. put lays a file into it and waits until it is taken.
 func watched(t *testing.T) (h *hotline, put func(table string), left func() []string) {
 	h = connect(apptest.New(t), "hotline")
