@@ -64,7 +64,7 @@ ui/node_modules/.installed: ui/package-lock.json | has-node
 	@touch $@
 
 # notices of what a release holds; the pages have them
-ui/public/licences.txt: ui/node_modules/.installed go.sum $(filter packaging/licences/%,$(SOURCES))
+ui/public/licences.txt: ui/node_modules/.installed go.mod go.sum $(filter packaging/licences/%,$(SOURCES))
 	$(GO) run ./packaging/licences > $@.new && mv $@.new $@
 
 ui/dist/.built: ui/node_modules/.installed ui/public/licences.txt $(UISRC)
