@@ -19,7 +19,8 @@ const (
 	organisationRetired = "retired" // of an organisation's
 )
 
-// Account is what rights and sign-in need of an account record.
+// Account is what rights and sign-in need of an account record. One without a password is a contact: a person who holds
+// roles and is called, but cannot sign in.
 type Account struct {
 	ID       envelope.RecordID
 	Username string
@@ -29,11 +30,18 @@ type Account struct {
 	Tenant   string // custodian: whose box knows the account
 	Late     bool   // steps of other boxes stand beside it, see saidApart
 
-	created int64
+	created  int64
+	password bool
 }
 
+// HasLogin reports whether the person was given a password.
+func (a *Account) HasLogin() bool { return a.password }
+
+// InService reports whether the person works here, with or without a login. It decides who is listed, called and put on the roster.
+func (a *Account) InService() bool { return a.Status == AccountActive }
+
 // Active accounts may sign in and act.
-func (a *Account) Active() bool { return a.Status == AccountActive }
+func (a *Account) Active() bool { return a.InService() && a.HasLogin() }
 
 // Holds reports a grant.
 func (a *Account) Holds(g domain.Grant) bool { return slices.Contains(a.Grants, g) }
@@ -229,7 +237,7 @@ func (p *Policy) Unaware(op *envelope.Operation) bool {
 		return false
 	}
 	acc, ok := p.Accounts[op.Actor.User]
-	if !ok || acc.Active() || !p.holds(acc, op.Actor) {
+	if !ok || acc.InService() || !p.holds(acc, op.Actor) {
 		return false
 	}
 	d, ok := p.Members.disabling(acc.ID)
@@ -242,7 +250,7 @@ func (p *Policy) Granted(a envelope.Actor) bool {
 		return a.User.IsZero()
 	}
 	acc, ok := p.Accounts[a.User]
-	return ok && acc.Active() && p.holds(acc, a)
+	return ok && acc.InService() && p.holds(acc, a) // The fold asks this, so it must answer as every release does.
 }
 
 func (p *Policy) holds(acc *Account, a envelope.Actor) bool {
@@ -408,6 +416,7 @@ func (p *Policy) absorbAccount(r *domain.Record) {
 		Grants:   GrantsOf(r.List("grants")),
 		Tenant:   r.Custodian,
 		created:  r.CreatedAt,
+		password: r.Has(records.FieldPassword),
 		Late:     len(r.Late) > 0,
 	}
 	if len(a.Grants) > 0 {
