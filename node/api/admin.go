@@ -18,12 +18,22 @@ type SetupJoin struct {
 	Villages int    `json:"villages"`
 }
 
-// SetupAdmin is one of the three administrators.
+// SetupAdmin is one of the three administrators, or with the role sole_admin the one person who is all three.
 type SetupAdmin struct {
-	Role     string `json:"role" required:"true" enum:"system_admin,security_admin,audit_admin"`
+	Role     string `json:"role" required:"true" enum:"system_admin,security_admin,audit_admin,sole_admin"`
 	Username string `json:"username" required:"true" minLength:"3" maxLength:"32"`
 	Name     string `json:"name" required:"true" minLength:"1" maxLength:"60"`
 	Password string `json:"password" required:"true" minLength:"8" maxLength:"128"`
+	Desk     bool   `json:"desk,omitempty"` // A sole administrator is also a duty officer.
+}
+
+// SetupCheck holds what the first-run wizard has been told so far.
+type SetupCheck struct {
+	Code         string `json:"code" required:"true" minLength:"4" maxLength:"16"`
+	Organisation string `json:"organisation,omitempty" maxLength:"9"`
+	Name         string `json:"name,omitempty" maxLength:"60"`
+	TimeSource   string `json:"time_source,omitempty" enum:"ntp,own"`
+	TimeServer   string `json:"time_server,omitempty" maxLength:"260"`
 }
 
 // SetupInput founds the box.
@@ -36,13 +46,14 @@ type SetupInput struct {
 	TimeSource   string       `json:"time_source,omitempty" enum:"ntp,own"` // own by default
 	TimeServer   string       `json:"time_server,omitempty" maxLength:"260"`
 	BrowserTime  int64        `json:"browser_time,omitempty"` // Unix ms, as the person saw it
-	Admins       []SetupAdmin `json:"admins" required:"true" minItems:"3" maxItems:"3"`
+	Admins       []SetupAdmin `json:"admins" required:"true" minItems:"1" maxItems:"3"`
 	OlderCounty  bool         `json:"older_county,omitempty"` // it will join a county whose boxes have an earlier release
 	// Joining means that the box joins its county next, and takes the work calendar from there.
 	Joining bool `json:"joining,omitempty"`
 	// Token is kept by the box, which then joins its county by itself. It implies Joining.
 	Token string `json:"token,omitempty" maxLength:"2000"`
 	// SecondFactor requires a second factor of the three administrators, who set it up when they first sign in.
+	// A sole administrator always needs one.
 	SecondFactor bool `json:"second_factor,omitempty"`
 }
 

@@ -42,13 +42,16 @@ type Grant struct {
 	Organisation string
 }
 
-// Excludes reports whether one account may not hold both roles: any two of
-// the three administrators, or one of them beside casework.
-func Excludes(a, b string) bool {
-	if a == b {
-		return false
-	}
-	return slices.Contains(adminRoles, a) || slices.Contains(adminRoles, b)
+// Excludes reports whether two roles are kept apart: any two of the three
+// administrators, or one of them beside casework. Only a sole administrator holds such a pair.
+func Excludes(a, b string) bool { return a != b && (IsAdmin(a) || IsAdmin(b)) }
+
+// IsAdmin reports whether a role is one of the three administrators'.
+func IsAdmin(role string) bool { return slices.Contains(adminRoles, role) }
+
+// DoesCasework reports whether any of the grants is for work on matters.
+func DoesCasework(grants []Grant) bool {
+	return slices.ContainsFunc(grants, func(g Grant) bool { return !IsAdmin(g.Role) })
 }
 
 // Sight is how much of a record somebody may see. Higher includes lower.

@@ -1,6 +1,7 @@
 package domain
 
 import (
+	"slices"
 	"strings"
 
 	"github.com/fengqiao/fengqiao/cluster/envelope"
@@ -9,7 +10,7 @@ import (
 // ReasonDuties: the separation of duties does not allow it.
 const ReasonDuties = "duties_apart"
 
-// The three administrators exclude one another and casework, nobody changes
+// The three administrators exclude one another and casework, unless one person is all three. Nobody changes
 // their own rights, and rights are given inside the giver's own place. The
 // writer says so in words before it writes; the fold holds it of operations
 // that come from elsewhere, by what it may read: the operation, the account,
@@ -23,7 +24,7 @@ func (f *folding) checkDuties() *envelope.Verdict {
 	}
 	grants, given := ParseGrants(f.op.Open[FieldGrants])
 	switch {
-	case given && !apart(grants):
+	case given && !MayHold(f.op.Level, grants):
 		return verdict(envelope.Unauthorised, ReasonDuties)
 	case f.byBox():
 		return nil
@@ -44,8 +45,34 @@ func (f *folding) touchesRights() bool {
 	return f.step.To != "" || f.step.Takes(FieldGrants) || f.step.Takes(FieldPassword)
 }
 
-// apart reports whether one account may hold all the grants.
-func apart(grants []Grant) bool {
+// LevelSoleAdmin is the rules level from which one person may administer a box alone.
+const LevelSoleAdmin = 5
+
+// SoleAdminGrants returns the grants of somebody who administers an organisation's box alone, and may also work its desk.
+func SoleAdminGrants(organisation string, desk bool) (grants []Grant) {
+	if desk {
+		grants = append(grants, Grant{RoleDutyOfficer, organisation})
+	}
+	for _, role := range adminRoles {
+		grants = append(grants, Grant{role, organisation})
+	}
+	return grants
+}
+
+// IsSoleAdmin reports whether grants are those of SoleAdminGrants, in any order. No role that approves is among them.
+func IsSoleAdmin(grants []Grant) bool {
+	if len(grants) < len(adminRoles) {
+		return false
+	}
+	want := SoleAdminGrants(grants[0].Organisation, len(grants) > len(adminRoles))
+	return len(want) == len(grants) && !slices.ContainsFunc(want, func(g Grant) bool { return !slices.Contains(grants, g) })
+}
+
+// MayHold reports whether one account may hold all the grants at a rules level.
+func MayHold(level uint16, grants []Grant) bool {
+	if level >= LevelSoleAdmin && IsSoleAdmin(grants) {
+		return true
+	}
 	for i, g := range grants {
 		for _, other := range grants[:i] {
 			if Excludes(g.Role, other.Role) {

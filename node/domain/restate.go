@@ -133,7 +133,7 @@ func (f *folding) folded(r *Record) (*Record, *envelope.Verdict) {
 	if _, ok := f.def.State(folded.State); !ok {
 		return nil, verdict(envelope.Invalid, ReasonState)
 	}
-	if grants, _ := ParseGrants(folded.Open[FieldGrants]); f.def.Family == FamilyAccount && !apart(grants) {
+	if grants, _ := ParseGrants(folded.Open[FieldGrants]); f.def.Family == FamilyAccount && !MayHold(f.op.Level, grants) {
 		return nil, verdict(envelope.Unauthorised, ReasonDuties)
 	}
 	if v := f.checkSeat(folded.Custodian); v != nil {

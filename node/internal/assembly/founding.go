@@ -4,6 +4,7 @@ import (
 	"context"
 	"crypto/rand"
 	"fmt"
+	"slices"
 	"strings"
 	"time"
 
@@ -32,7 +33,7 @@ func (b *Box) SetupCode() string {
 	return b.Matters.Setup.Code
 }
 
-// Found settles the box: organisation, kinds, the three administrators and
+// Found settles the box: organisation, kinds, the administrators and
 // the break-glass account. It returns the break-glass codes, shown once.
 // What a crash left half way is taken up by the next call; nobody can sign
 // in before the end.
@@ -124,34 +125,40 @@ func (b *Box) foundAccounts(ctx context.Context, admins []policy.NewAccount) ([]
 	return codes, err
 }
 
-// checkFounding wants one administrator of each of the three kinds.
 func (b *Box) checkFounding(f policy.Founding) error {
 	var wrong errs.InputError
-	if f.Clock.Source != "" {
-		timesource.CheckSource(&wrong, f.Clock.Source, f.Clock.Server)
-	}
-	if len(f.Organisation) != 9 && len(f.Organisation) != 6 || !policy.Digits(f.Organisation) {
+	b.checkOrganisation(&wrong, f.Organisation, f.Name)
+	b.checkClock(&wrong, f.Clock.Source, f.Clock.Server)
+	b.checkAdmins(&wrong, f)
+	return wrong.OrNil()
+}
+
+func (b *Box) checkOrganisation(wrong *errs.InputError, code, name string) {
+	p := b.Ledger.Policy.Load()
+	if len(code) != 9 && len(code) != 6 || !policy.Digits(code) {
 		wrong.Add("organisation", "bad_code", "单位代码：乡镇 9 位数字，县 6 位", "A township's code has 9 digits, and a county's has 6.")
 	}
-	if _, known := b.Ledger.Policy.Load().ByCode[f.Organisation]; !known && strings.TrimSpace(f.Name) == "" {
+	if _, known := p.ByCode[code]; !known && strings.TrimSpace(name) == "" {
 		wrong.Add("name", "required", "请填写单位名称", "Give the organisation's name.")
 	}
-	if begun := b.Ledger.Organisation(); begun != "" && begun != f.Organisation {
-		wrong.Add(
-			"organisation",
-			"begun",
-			"本机的首次设置已为“"+b.Ledger.Policy.Load().Name(begun)+"”开始，请继续为它设置",
-			"The set-up was begun for "+begun+". Go on with it.",
-		)
+	if begun := b.Ledger.Organisation(); begun != "" && begun != code {
+		wrong.Add("organisation", "begun", "本机的首次设置已为“"+p.Name(begun)+"”开始，请继续为它设置",
+			"The set-up was begun for "+begun+". Go on with it.")
+	}
+}
+
+func (b *Box) checkClock(wrong *errs.InputError, source, server string) {
+	if source != "" {
+		timesource.CheckSource(wrong, source, server)
 	}
 	if _, quality := b.Ledger.Clock.Now(); quality == envelope.TimeUnknown {
-		wrong.Add(
-			"time_checked",
-			"clock_unset",
-			"本机时钟没有设置或电池失效，请先设好系统时间",
-			"The clock was never set or its battery is dead. Set the system time first.",
-		)
+		wrong.Add("time_checked", "clock_unset", "本机时钟没有设置或电池失效，请先设好系统时间",
+			"The clock was never set or its battery is dead. Set the system time first.")
 	}
+}
+
+// checkAdmins wants one administrator of each of the three kinds, or a sole one.
+func (b *Box) checkAdmins(wrong *errs.InputError, f policy.Founding) {
 	places := people.PlaceWords(f.Name, f.CountyName, b.Ledger.Policy.Load().Name(f.Organisation))
 	have, names := map[string]int{}, map[string]bool{records.BreakGlassUser: true}
 	for i, a := range f.Admins {
@@ -169,20 +176,18 @@ func (b *Box) checkFounding(f policy.Founding) error {
 		if !passwords.GoodPassword(a.Password, a.Username, places...) {
 			wrong.Add(path+"/password", "weak_password", passwords.RuleZH, passwords.RuleEN)
 		}
-		policy.CheckUsername(&wrong, path+"/username", a.Username)
+		policy.CheckUsername(wrong, path+"/username", a.Username)
 	}
-	for _, role := range []string{domain.RoleSystemAdmin, domain.RoleSecurityAdmin, domain.RoleAuditAdmin} {
-		if have[role] != 1 || len(f.Admins) != 3 {
-			wrong.Add(
-				"admins",
-				"three_admins",
-				"系统、安全、审计三名管理员各设一人，不能兼任",
-				"Name exactly one system, one security and one audit administrator.",
-			)
-			break
-		}
+	sole := len(f.Admins) == 1 && domain.IsSoleAdmin(f.Admins[0].Grants)
+	three := len(f.Admins) == 3 && !slices.ContainsFunc(domain.AdminRoles(), func(role string) bool { return have[role] != 1 })
+	switch {
+	case sole && f.OlderCounty:
+		wrong.Add("admins", "newer_rules", "县里启用新一级规则之前，本机须由三名管理员管理",
+			"Until the county has the newer rules in force, this box needs three administrators.")
+	case !sole && !three:
+		wrong.Add("admins", "three_admins", "系统、安全、审计三名管理员各设一人，或由一人全部兼任",
+			"Name one system, one security and one audit administrator, or a sole administrator.")
 	}
-	return wrong.OrNil()
 }
 
 // foundOrganisations makes the township and its county where no list of

@@ -16,7 +16,10 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/lib/errs"
 )
 
-const countyDigits = 6 // of a county's code
+const (
+	countyDigits = 6            // of a county's code
+	soleAdmin    = "sole_admin" // the wizard's word for all three administrators' roles
+)
 
 // SetupState is what the first-run wizard shows.
 func (b *Box) SetupState(lang string) api.SetupState {
@@ -49,6 +52,24 @@ func (b *Box) joinProgress(lang string) *api.SetupJoin {
 		Villages: len(p.UnitsAt(own, domain.LevelVillage))}
 }
 
+// CheckSetup says what founding would refuse of the wizard's entries so far, so that a mistake is reported on its own step.
+func (b *Box) CheckSetup(in api.SetupCheck) error {
+	if !b.Ledger.SetupNeeded() {
+		return errs.ErrState
+	}
+	if err := b.Matters.CheckSetupCode(in.Code); err != nil {
+		return err
+	}
+	var wrong errs.InputError
+	if in.Organisation != "" {
+		b.checkOrganisation(&wrong, in.Organisation, in.Name)
+	}
+	if in.TimeSource != "" {
+		b.checkClock(&wrong, in.TimeSource, in.TimeServer)
+	}
+	return wrong.OrNil()
+}
+
 // FoundFrom founds the box as the wizard asks and gives the emergency
 // sheet. The private half of its key exists on that paper alone.
 func (b *Box) FoundFrom(ctx context.Context, in api.SetupInput) (api.Sheet, error) {
@@ -77,15 +98,11 @@ func (b *Box) FoundFrom(ctx context.Context, in api.SetupInput) (api.Sheet, erro
 		Source: cmp.Or(in.TimeSource, "own"), Server: in.TimeServer, Compared: in.TimeChecked, BrowserTime: in.BrowserTime,
 	}
 	for _, a := range in.Admins {
-		f.Admins = append(
-			f.Admins,
-			policy.NewAccount{
-				Username: a.Username,
-				Name:     a.Name,
-				Password: a.Password,
-				Grants:   []domain.Grant{{Role: a.Role, Organisation: in.Organisation}},
-			},
-		)
+		grants := []domain.Grant{{Role: a.Role, Organisation: in.Organisation}}
+		if a.Role == soleAdmin {
+			grants = domain.SoleAdminGrants(in.Organisation, a.Desk)
+		}
+		f.Admins = append(f.Admins, policy.NewAccount{Username: a.Username, Name: a.Name, Password: a.Password, Grants: grants})
 	}
 	// The box that stores a year first maintains it for the whole county, so a township leaves that to a county that exists.
 	codes, err := b.found(ctx, f, len(in.Organisation) == countyDigits || !in.Joining && !in.OlderCounty)

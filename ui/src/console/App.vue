@@ -31,15 +31,15 @@ function refresh() {
   // The bar keeps the alarms it knows; the state of the line is shown.
   void bell.loadAlarms().catch(() => undefined)
   refreshFeatures()
-  return !session.isAdmin && (!session.signInNeeded || session.session?.locked) && workbench.load()
+  return !session.onlyAdmin && (!session.signInNeeded || session.session?.locked) && workbench.load()
 }
 // An administrator has no workbench, also where an unknown address leads there.
-router.beforeEach((to) => (session.isAdmin && to.meta.page === workbenchPage ? homeOf(session) : true))
+router.beforeEach((to) => (session.onlyAdmin && to.meta.page === workbenchPage ? homeOf(session) : true))
 router.afterEach((to) => { if (to.path.startsWith('/r/')) bell.seen(to.path.split('/')[2]) })
 useLock()
 useTitle()
 const { ready, problem, start } = useApp(refresh, async () => {
-  if (!session.isAdmin && router.options.history.location === '/') askEarly()
+  if (!session.onlyAdmin && router.options.history.location === '/') askEarly()
   await router.isReady()
   if (router.currentRoute.value.path === '/') await router.replace(homeOf(session))
   preload(routes)

@@ -37,7 +37,7 @@ const fromSaved = ({ id, name, query, columns }: Schemas['SavedView']): ListView
 /** All views that the person has. The first is their main list. */
 export function allViews(): ListView[] {
   const session = useSession()
-  if (session.isAdmin) return []
+  if (session.onlyAdmin) return []
   return [...builtIn(session), ...featured, ...(savedViewsKnown() ? saved.value.items.map(fromSaved) : [])]
     .filter((view) => !view.when || view.when(session)).sort((a, b) => a.order - b.order)
 }
@@ -56,7 +56,7 @@ export function useListViews() {
   let wanted = false
   async function count() {
     wanted = true
-    if (busy || session.isAdmin || !session.session || session.session.locked) return
+    if (busy || session.onlyAdmin || !session.session || session.session.locked) return
     busy = true
     while (wanted) {
       wanted = false

@@ -47,7 +47,7 @@ export function useApp(refresh: () => unknown, opening: () => Promise<unknown> =
       if (!(await enter())) return
       const first = Promise.all([opening(), refresh()])
       // A phone's first page needs no catalogue, which takes a second on its line.
-      await Promise.all([first.then(() => { ready.value ||= carried }), reference.load(!session.isAdmin)])
+      await Promise.all([first.then(() => { ready.value ||= carried }), reference.load(!session.onlyAdmin)])
       ready.value = true
       if (!stop) listen()
     } catch (e) {
@@ -102,7 +102,7 @@ export function useApp(refresh: () => unknown, opening: () => Promise<unknown> =
       last = performance.now()
       if (!session.signInNeeded) { // what cannot be answered now is asked for after it
         workbench.tick++
-        void reference.follow(edition.value, !session.isAdmin)
+        void reference.follow(edition.value, !session.onlyAdmin)
       }
       refresh()
     })

@@ -5388,6 +5388,26 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/setup/check": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Check the entries of the first-run wizard so far, and change nothing
+         * @description Check the entries of the first-run wizard so far, and change nothing. For anybody.
+         */
+        post: operations["checkSetup"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/setup/clock": {
         parameters: {
             query?: never;
@@ -10075,11 +10095,20 @@ export interface components {
             total?: number;
         };
         SetupAdmin: {
+            desk?: boolean;
             name: string;
             password: string;
             /** @enum {string} */
-            role: "system_admin" | "security_admin" | "audit_admin";
+            role: "system_admin" | "security_admin" | "audit_admin" | "sole_admin";
             username: string;
+        };
+        SetupCheck: {
+            code: string;
+            name?: string;
+            organisation?: string;
+            time_server?: string;
+            /** @enum {string} */
+            time_source?: "ntp" | "own";
         };
         SetupCodeInput: {
             code: string;
@@ -23272,6 +23301,45 @@ export interface operations {
                 content: {
                     "application/json": components["schemas"]["StoredBackups"];
                 };
+            };
+            400: components["responses"]["400"];
+            409: components["responses"]["409"];
+            413: components["responses"]["413"];
+            422: components["responses"]["422"];
+            429: components["responses"]["429"];
+            503: components["responses"]["503"];
+            /** @description Problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    checkSetup: {
+        parameters: {
+            query?: never;
+            header: {
+                "Idempotency-Key": string;
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["SetupCheck"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
             };
             400: components["responses"]["400"];
             409: components["responses"]["409"];

@@ -87,6 +87,9 @@ func (t *Turn) levelOf(ref envelope.DefinitionRef) uint16 {
 func (t *Turn) levelTo(op *envelope.Operation, r *domain.Record) uint16 {
 	level, p := t.levelOf(op.Definition), t.Policy()
 	def, known := p.Definition(op.Definition)
+	if known && def.Family == domain.FamilyAccount && t.Box.Level() >= domain.LevelSoleAdmin && concernsSoleAdmin(op, r) {
+		return max(level, domain.LevelSoleAdmin)
+	}
 	if r == nil || !known {
 		return level
 	}
@@ -108,6 +111,15 @@ func (t *Turn) levelTo(op *envelope.Operation, r *domain.Record) uint16 {
 		return level
 	}
 	return domain.LevelWords
+}
+
+// concernsSoleAdmin reports whether an operation makes a sole administrator or is on the account of one, as a restatement may be.
+func concernsSoleAdmin(op *envelope.Operation, r *domain.Record) bool {
+	grants, given := domain.ParseGrants(op.Open[domain.FieldGrants])
+	if !given && r != nil {
+		grants, _ = domain.ParseGrants(r.Open[domain.FieldGrants])
+	}
+	return domain.IsSoleAdmin(grants)
 }
 
 // levelFor is the level of operations on records of a kind: in a county that in

@@ -21,8 +21,8 @@ var ownRights = []string{"grant", "lock", "unlock", "disable", "enable", "set_pa
 var emergencySteps = []string{"disable", "enable", "note"}
 
 // guardAccount holds the separation of duties whatever way a step comes:
-// nobody changes their own rights, no account has two administrators or one
-// beside casework, each of the three always has somebody.
+// nobody changes their own rights, only a sole administrator's account has two
+// administrators or one beside casework, each of the three always has somebody.
 func (t *Turn) guardAccount(d *Draft, r *domain.Record) error {
 	p, machine := t.Policy(), policy.IsMachine(d.Caller.Subject)
 	old := p.Accounts[d.Record]
@@ -68,8 +68,12 @@ func guardUsername(p *policy.Policy, wrong *errs.InputError, d *Draft, name stri
 	}
 }
 
-// guardScope: an administrator gives rights inside their own organisation.
+// guardScope: an administrator gives rights inside their own organisation, and cannot join duties that are separate.
 func guardScope(p *policy.Policy, wrong *errs.InputError, c policy.Caller, grants []domain.Grant) {
+	if domain.IsSoleAdmin(grants) && !domain.IsSoleAdmin(c.Grants) {
+		wrong.Add("grants", "roles_exclude", "三个管理员角色已经分开，只有技术人员在本机终端才能合给一人",
+			"The administrators' duties are separate. Only a technician at the box can give all three to one person.")
+	}
 	for _, g := range grants {
 		covered := slices.ContainsFunc(c.Grants, func(own domain.Grant) bool {
 			return own.Role == domain.RoleSecurityAdmin && domain.Within(p, g.Organisation, own.Organisation)

@@ -62,7 +62,7 @@ func AwaitsRoles(p *Policy, code string) bool {
 	}
 	for _, account := range p.Accounts {
 		for _, g := range account.Grants {
-			if g.Organisation != code || !account.Active() || domain.Excludes(g.Role, domain.RoleDutyOfficer) {
+			if g.Organisation != code || !account.Active() || domain.IsAdmin(g.Role) {
 				continue
 			}
 			if g.Organisation = to; !slices.Contains(account.Grants, g) {

@@ -150,18 +150,21 @@ func (p *Policy) CheckGrants(wrong *errs.InputError, grants []domain.Grant) {
 	if len(grants) == 0 || len(grants) > 16 {
 		wrong.Add("grants", "required", "请至少给一个角色，最多 16 个", "Give one to sixteen roles.")
 	}
-	for i, g := range grants {
+	for _, g := range grants {
 		if !slices.Contains(domain.Roles(), g.Role) {
 			wrong.Add("grants", "unknown_role", "没有这个角色", "There is no such role.")
 		}
 		if _, ok := p.ByCode[Resolve(p, p.Box.Tenant, g.Organisation)]; !ok {
 			wrong.Add("grants", "unknown_organisation", "没有这个单位", "There is no such organisation.")
 		}
-		for _, other := range grants[:i] {
-			if domain.Excludes(g.Role, other.Role) {
-				wrong.Add("grants", "roles_exclude", "系统、安全、审计管理员不能互相兼任，也不能兼办业务", "Administrators cannot hold another role.")
-			}
-		}
+	}
+	switch {
+	case domain.MayHold(p.Box.Newest(), grants):
+	case domain.IsSoleAdmin(grants):
+		wrong.Add("grants", "newer_rules", NewerRules.ZH, NewerRules.EN)
+	default:
+		wrong.Add("grants", "roles_exclude", "管理员不能兼任其他角色；一人管理时须兼任全部三个管理员角色，另外只能再当值班员",
+			"An administrator holds no other role. A sole administrator holds all three, and may also be a duty officer.")
 	}
 }
 

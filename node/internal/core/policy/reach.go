@@ -25,7 +25,7 @@ func FromAbove(p *Policy, own string, r *domain.Record) (entries []domain.Entry)
 func (p *Policy) Staffed(family domain.Family, target string, pass func(domain.Subject) bool) bool {
 	for id, acc := range p.Accounts {
 		works := func(g domain.Grant) bool {
-			return !domain.Excludes(g.Role, domain.RoleDutyOfficer) &&
+			return !domain.IsAdmin(g.Role) &&
 				domain.Told(p, envelope.Actor{User: id, Organisation: g.Organisation, Role: g.Role}, family, target)
 		}
 		if acc.Active() && acc.Username != records.BreakGlassUser && slices.ContainsFunc(acc.Grants, works) &&
@@ -63,7 +63,7 @@ func (p *Policy) Occupied(family domain.Family) map[string]bool {
 			continue
 		}
 		for _, g := range acc.Grants {
-			if domain.Excludes(g.Role, domain.RoleDutyOfficer) {
+			if domain.IsAdmin(g.Role) {
 				continue
 			}
 			org, a := g.Organisation, envelope.Actor{User: id, Organisation: g.Organisation, Role: g.Role}
@@ -89,7 +89,7 @@ func (p *Policy) Staff() map[string][]domain.Subject {
 		}
 		var targets []string
 		for _, g := range acc.Grants {
-			if domain.Excludes(g.Role, domain.RoleDutyOfficer) {
+			if domain.IsAdmin(g.Role) {
 				continue
 			}
 			targets = append(targets, id.String(), g.Organisation)

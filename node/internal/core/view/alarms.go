@@ -264,7 +264,7 @@ func (v *Viewer) heardAlarms(ranks []int64) (RankedAlarms, error) {
 	if !known {
 		return RankedAlarms{}, nil
 	}
-	if v.administers() {
+	if v.administers() && !domain.DoesCasework(v.Caller.Grants) {
 		return v.rankedAlarms(v.alarmTenants(), ranks, mostAlarms, concernsBox)
 	}
 	tenants := slices.DeleteFunc(v.alarmTenants(), func(tenant string) bool {
@@ -278,9 +278,7 @@ func (v *Viewer) hears(def *domain.Definition, r *domain.Record) bool {
 }
 
 func (v *Viewer) administers() bool {
-	return slices.ContainsFunc(v.Caller.Grants, func(g domain.Grant) bool {
-		return domain.Excludes(g.Role, domain.RoleDutyOfficer) && domain.Excludes(domain.RoleLeader, g.Role)
-	})
+	return slices.ContainsFunc(v.Caller.Grants, func(g domain.Grant) bool { return domain.IsAdmin(g.Role) })
 }
 
 // reliefText says who stands in for whom, and why.

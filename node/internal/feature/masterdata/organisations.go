@@ -65,10 +65,11 @@ func (b *MasterData) People(role string) api.PersonList {
 		}
 		person := api.Person{ID: id.String(), Organisation: acc.Home}
 		for _, g := range acc.Grants {
-			person.Roles = append(person.Roles, g.Role)
+			if !domain.IsAdmin(g.Role) {
+				person.Roles = append(person.Roles, g.Role)
+			}
 		}
-		administers := slices.ContainsFunc(domain.AdminRoles(), func(r string) bool { return slices.Contains(person.Roles, r) })
-		if administers || len(person.Roles) == 0 || role != "" && !slices.Contains(person.Roles, role) {
+		if len(person.Roles) == 0 || role != "" && !slices.Contains(person.Roles, role) {
 			continue
 		}
 		person.Name = b.app.Directory.StaffName(id)

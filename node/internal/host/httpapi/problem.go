@@ -207,8 +207,8 @@ var plain = []struct {
 		errs.ErrCountersign,
 		http.StatusForbidden,
 		"countersign",
-		"须由另一位安全管理员用自己的用户名和密码同意",
-		"A security administrator other than you agrees, with their own name and password.",
+		"须由另一位安全管理员用自己的用户名和密码同意；一人管理时由领导同意",
+		"A security administrator other than you agrees, with their own name and password. Beside a sole administrator, a leader does.",
 		0,
 	},
 	{

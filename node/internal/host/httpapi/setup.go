@@ -16,6 +16,9 @@ func (s *Server) setupRoutes() []route.Route {
 		route.New(route.Route{Right: route.Strangers, Method: route.Post, Path: "/setup", ID: "found", Status: http.StatusCreated,
 			Repeat: route.Harmless, Summary: "Found the box"},
 			func(c *route.Call, in api.SetupInput) (api.Sheet, error) { return s.o.County.SetUp(c.Context, in) }),
+		route.New(route.Route{Right: route.Strangers, Method: route.Post, Path: "/setup/check", ID: "checkSetup", Repeat: route.Harmless,
+			Summary: "Check the entries of the first-run wizard so far, and change nothing"},
+			func(_ *route.Call, in api.SetupCheck) (route.None, error) { return route.None{}, s.box.CheckSetup(in) }),
 		route.New(route.Route{Right: route.Strangers, Method: route.Post, Path: "/setup/clock", ID: "probeClock", Repeat: route.Harmless,
 			Summary: "Ask a time server, before the box is founded"},
 			func(c *route.Call, in api.ClockProbe) (api.ClockMeasure, error) {

@@ -32,6 +32,7 @@ var permitted = map[string][]string{
 	"GET /setup":                    everyone,
 	"POST /setup":                   everyone,
 	"POST /setup/clock":             everyone,
+	"POST /setup/check":             everyone,
 	"POST /setup/token":             everyone,
 	"GET /checklist":                {system, security, auditor, duty, leader},
 	"GET /records":                  business,
@@ -358,7 +359,7 @@ func (w *world) walk(route string, roles []string) {
 }
 
 // open are the routes that ask for no session.
-var open = []string{"GET /box", "POST /session", "POST /session/break-glass", "GET /setup", "POST /setup", "POST /setup/clock",
+var open = []string{"GET /box", "POST /session", "POST /session/break-glass", "GET /setup", "POST /setup", "POST /setup/clock", "POST /setup/check",
 	"GET /session/provider", "GET /session/provider/return", "POST /wall/pairing", "POST /setup/token",
 	"POST /setup/backups", "POST /setup/upload", "POST /setup/restore", "POST /session/provider/code"}
 

@@ -197,9 +197,7 @@ func (b *Lists) choices(c policy.Caller, p *policy.Policy, j *ImportJob, q stran
 
 // doesCasework reports whether a table can mean an account by its person's name. An administrator's login handles nothing.
 func doesCasework(acc *policy.Account) bool {
-	return acc.Active() && acc.Username != records.BreakGlassUser && !slices.ContainsFunc(acc.Grants, func(g domain.Grant) bool {
-		return domain.Excludes(g.Role, domain.RoleDutyOfficer)
-	})
+	return acc.Active() && acc.Username != records.BreakGlassUser && domain.DoesCasework(acc.Grants)
 }
 
 // alike counts the characters that two names share, per character of the first.

@@ -13,7 +13,7 @@ import (
 
 // Countersign has a second person stand for what nobody does alone: a security
 // administrator beside the caller, by name, password and second factor. What they agree to
-// stands in the audit under their name.
+// stands in the audit under their name. Beside a sole administrator, a leader may be that person.
 func (b *People) Countersign(ctx context.Context, c policy.Caller, in api.Credentials, from Origin, action, object string) error {
 	acc, err := b.identify(ctx, in.Username, in.Password, from)
 	if errors.Is(err, errs.ErrCredentials) {
@@ -22,7 +22,8 @@ func (b *People) Countersign(ctx context.Context, c policy.Caller, in api.Creden
 	if err != nil {
 		return err
 	}
-	if acc.ID == c.User || !policy.HasRole(acc.Grants, domain.RoleSecurityAdmin) {
+	leads := domain.IsSoleAdmin(c.Grants) && acc.Holds(domain.Grant{Role: domain.RoleLeader, Organisation: c.Grants[0].Organisation})
+	if acc.ID == c.User || !leads && !policy.HasRole(acc.Grants, domain.RoleSecurityAdmin) {
 		return errs.ErrCountersign
 	}
 	if err := b.secondPersonsCode(ctx, acc, in.Code, from); err != nil {

@@ -36,8 +36,10 @@ type SignInRules struct {
 	PasswordDays int      `json:"password_days" required:"true"`               // after which a password must be changed; 0: never
 }
 
+// asksFactorOf holds for a sole administrator whatever the rules say, since they set the rules themselves.
 func (r SignInRules) asksFactorOf(acc *policy.Account) bool {
-	return slices.ContainsFunc(r.SecondFactor, func(role string) bool { return policy.HasRole(acc.Grants, role) })
+	return domain.IsSoleAdmin(acc.Grants) ||
+		slices.ContainsFunc(r.SecondFactor, func(role string) bool { return policy.HasRole(acc.Grants, role) })
 }
 
 func (b *People) ruleRoutes() []route.Route {

@@ -28,7 +28,7 @@ const phone = computed(() => (call.value && props.alarm.call?.phone) || props.al
       <span aria-hidden="true">{{ levelLook[alarm.level] }}</span>
       {{ t(`alarm.level${alarm.level}` as Key) }}
     </b>
-    <RouterLink v-if="alarm.record && !session.isAdmin" class="what" :to="`/r/${alarm.record}`" :title="what">{{ what }}</RouterLink>
+    <RouterLink v-if="alarm.record && !session.onlyAdmin" class="what" :to="`/r/${alarm.record}`" :title="what">{{ what }}</RouterLink>
     <span v-else class="what" :title="what">{{ what }}</span>
     <b v-if="call" class="call" :title="call">{{ call }}</b>
     <b v-else-if="alarm.again" class="call">{{ t('alarm.again', { name: alarm.again }) }}</b>

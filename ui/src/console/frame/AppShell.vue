@@ -37,7 +37,7 @@ const menu = computed(() => menuOf(session))
 const listViews = useListViews()
 /** The first view is the menu place itself. */
 const views = computed(() => listViews.value.slice(1).map(({ title, ...view }) => ({ ...view, text: title })))
-const mayBegin = computed(() => !session.isAdmin && creatable().length > 0)
+const mayBegin = computed(() => !session.onlyAdmin && creatable().length > 0)
 const where = computed(() => whereIs(menu.value, route.fullPath))
 const tabs = computed(() =>
   (where.value && where.value.place.id !== 'matters' ? where.value.place.tabs.map((tab) => ({ ...tab, id: tab.to })) : []))
@@ -64,7 +64,7 @@ function follow(e: MouseEvent) {
 function onKey(e: KeyboardEvent) {
   const shortcut = shortcutOf(e)
   if (!shortcut || session.signInNeeded) return
-  if (session.isAdmin && !['help', 'palette', 'search'].includes(shortcut)) return
+  if (session.onlyAdmin && !['help', 'palette', 'search'].includes(shortcut)) return
   e.preventDefault()
   if (shortcut === 'palette' || shortcut === 'search') search.value?.focus()
   else if (shortcut === 'select') document.activeElement?.closest('li, tr')?.querySelector<HTMLElement>('input[type=checkbox]')?.click()
@@ -81,7 +81,7 @@ const away = computed(() => !connected.value && heard.value > 0)
 const oldest = computed(() => [...stale.values()].sort((a, b) => a.since - b.since)[0])
 function again() {
   workbench.tick++
-  if (!session.isAdmin) void workbench.load()
+  if (!session.onlyAdmin) void workbench.load()
 }
 </script>
 
@@ -109,7 +109,7 @@ function again() {
         <button type="button" class="btn small" @click="again">{{ t('common.retry') }}</button>
       </p>
       <BellBar class="noprint" :overdue="views.find((view) => view.id === 'overdue')" />
-      <AdminInbox v-if="session.isAdmin" />
+      <AdminInbox v-if="session.onlyAdmin" />
       <TabBar v-if="tabs.length > 1" class="place-tabs" :tabs="tabs" :label="where!.place.text" :model-value="where!.tab?.to" />
       <p v-if="unheard" class="error" role="alert">{{ unheard }}</p>
       <main id="page" class="page" tabindex="-1" @click="follow">

@@ -25,7 +25,7 @@ const raised = computed(() => bell.alarms.find((a) => a.state === 'raised'))
 const emergency = computed(() => (bell.loud.length ? undefined : bell.emergencies[0]))
 const first = computed(() => (emergency.value ? undefined : raised.value))
 /** With nothing to acknowledge, the bar names the emergency that is still being handled. */
-const running = computed(() => (first.value || session.isAdmin ? undefined : bell.alarms.find((a) => a.level <= 2 && a.record)))
+const running = computed(() => (first.value || session.onlyAdmin ? undefined : bell.alarms.find((a) => a.level <= 2 && a.record)))
 const others = computed(() => bell.alarms.filter((a) => a !== first.value))
 const rest = computed(() => Math.max(bell.raised + bell.taken - (first.value ? 1 : 0), others.value.length))
 const shapes: [Signal['why'], string, string][] = [

@@ -56,7 +56,7 @@ defineExpose({ focus })
       ref="input" v-model="typed" role="combobox" autocomplete="off" maxlength="100" aria-keyshortcuts="Control+K"
       :aria-expanded="open && !!active" :aria-controls="open && active ? 'palette-list' : undefined"
       :aria-activedescendant="open ? active : undefined"
-      :aria-label="t('find.title')" :placeholder="t(session.isAdmin ? 'find.pagesHint' : 'find.hint')"
+      :aria-label="t('find.title')" :placeholder="t(session.onlyAdmin ? 'find.pagesHint' : 'find.hint')"
       @focus="open = true" @input="open = true" @blur="close" @keydown="onKey"
     >
     <small v-if="!open" class="soft" aria-hidden="true">Ctrl+K</small>

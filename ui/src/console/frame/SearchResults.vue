@@ -41,7 +41,7 @@ const steps = computed<Command[]>(() => (here.value?.actions ?? []).filter((acti
   .map((action) => ({ text: action.title, hint: here.value?.title, initials: action.initials, run: () => here.value?.take(action) })))
 const pages = computed<Command[]>(() => [
   ...destinations(props.menu, props.views).map((entry) => ({ ...entry, run: () => router.push(entry.to) })),
-  ...(session.isAdmin ? [] : creatable()).map((kind) => {
+  ...(session.onlyAdmin ? [] : creatable()).map((kind) => {
     const spelt = reference.choices({ key: '', type: 'code', table: 'kind', title: kind.title }).find((c) => c.value === kind.id)
     const text = t('palette.new', { what: spelt?.text ?? kind.id })
     return { ...spelt, text, hint: t('frame.new'), also: t('frame.new'), run: () => router.push(`/new/${kind.id}`) }
@@ -67,7 +67,7 @@ const groups = computed<{ title: string; items: Command[] }[]>(() => {
   const corrected = instead.value ? [{ text: t('find.instead', { words: instead.value }), run: openWith('/records', instead.value) }] : []
   return [
     ...named,
-    { title: t('find.title'), items: words.value && !session.isAdmin ? [search, ...corrected] : [] },
+    { title: t('find.title'), items: words.value && !session.onlyAdmin ? [search, ...corrected] : [] },
     ...commands.filter((group) => !named.includes(group)),
     { title: t('place.directory'), items: numbers.value },
     { title: t('place.matters'), items: matters.value },
@@ -95,11 +95,11 @@ watch(words, (q) => {
   found.value = []
   instead.value = undefined
   problem.value = ''
-  if (!session.isAdmin && q.length > 1) looking.start(lookPause, () => look(q))
+  if (!session.onlyAdmin && q.length > 1) looking.start(lookPause, () => look(q))
 }, { immediate: true })
 watch(() => workbench.tick, () => { if (found.value.length) looking.start(lookPause, () => look(words.value, true)) })
 onBeforeUnmount(() => looking.cancel())
-if (!session.isAdmin) void contacts.load()
+if (!session.onlyAdmin) void contacts.load()
 
 function take(command: Command | undefined) {
   entered.value = false

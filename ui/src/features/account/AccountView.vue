@@ -10,7 +10,7 @@ import FactorCard from './FactorCard.vue'
 import { t } from './words'
 
 const { data, problem, load } = useResource(() => api.get('/account'))
-const doesCasework = !useSession().has('system_admin', 'security_admin', 'audit_admin')
+const doesCasework = !useSession().onlyAdmin
 const old = ref('')
 const fresh = ref('')
 const again = ref('')

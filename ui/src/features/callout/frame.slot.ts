@@ -6,4 +6,4 @@ import { loadSummons, summons } from './own'
 export const slots: FrameSlot[] = [
   { at: 'notice', order: 20, view: later(() => import('./SummonsCards.vue')), when: () => summons.value?.items.length },
 ]
-export const refresh = () => useSession().isAdmin || loadSummons()
+export const refresh = () => useSession().onlyAdmin || loadSummons()

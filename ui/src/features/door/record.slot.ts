@@ -8,7 +8,7 @@ export const slots: RecordSlot[] = [
     when: ({ record }) => record.kind === 'sensor' || record.fields.source?.v === 'iot',
   },
   {
-    at: 'side', order: 70, view: later(() => import('./HandoffCard.vue')), when: (c) => c.record.papers?.length && !useSession().isAdmin,
+    at: 'side', order: 70, view: later(() => import('./HandoffCard.vue')), when: (c) => c.record.papers?.length && !useSession().onlyAdmin,
     props: (c) => ({ id: c.record.id }),
   },
 ]

@@ -45,7 +45,7 @@ function forget() {
 
 /** typed also runs when the focus first enters a form, which may open with proposed words. */
 function typed({ target, type }: Event) {
-  if (!(target instanceof HTMLElement) || !target.matches(fields) || session.isAdmin || session.signInNeeded) return
+  if (!(target instanceof HTMLElement) || !target.matches(fields) || session.onlyAdmin || session.signInNeeded) return
   const within = target.closest<HTMLElement>('dialog') ?? target.closest<HTMLElement>('form, [data-form]')
     ?? (target.matches('textarea') ? target.closest('section') : null)
   if (!within || target.closest('[role=search]') || (type === 'focusin' && within === form.value)) return

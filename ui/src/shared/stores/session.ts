@@ -18,6 +18,9 @@ const define = defineStore('session', () => {
   const roles = computed(() => session.value?.grants.map((g) => g.role) ?? [])
   const has = (...any: string[]) => any.some((r) => roles.value.includes(r))
   const isAdmin = computed(() => has('system_admin', 'security_admin', 'audit_admin'))
+  /** onlyAdmin has no workbench and reads no matter. A sole administrator may also work the desk. */
+  const onlyAdmin = computed(() => isAdmin.value && !has('duty_officer'))
+  const soleAdmin = computed(() => has('system_admin') && has('security_admin'))
   const runsDesk = computed(() => has('duty_officer', 'leader'))
 
   function signedIn(s: Session) {
@@ -35,6 +38,6 @@ const define = defineStore('session', () => {
     signInNeeded.value = true
     return new Promise((r) => waiting.push(r))
   }
-  return { session, signInNeeded, signIns, unsent, roles, has, isAdmin, runsDesk, signedIn, askAgain }
+  return { session, signInNeeded, signIns, unsent, roles, has, isAdmin, onlyAdmin, soleAdmin, runsDesk, signedIn, askAgain }
 })
 export const useSession = () => define(pinia)
