@@ -57,7 +57,7 @@ func main() {
 }
 
 func root() *cobra.Command {
-	c := &cobra.Command{Use: "fengqiao", Short: "枫桥：乡镇综合指挥中心一体机 / township command centre in one box", Version: version,
+	c := &cobra.Command{Use: "fengqiao", Short: "枫桥：乡镇综治中心一体机 / township command centre in one box", Version: version,
 		SilenceUsage: true, SilenceErrors: true}
 	for _, group := range []struct {
 		id, title string

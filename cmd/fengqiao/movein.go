@@ -20,7 +20,7 @@ func moveInCommand() *cobra.Command {
 	in := control.MoveIn{}
 	c := &cobra.Command{
 		Use:   "all FILE...",
-		Short: "整体迁入：一次试导全部清单并给出总数，--bring 才写入 / check all lists of another system and show totals; --bring imports them",
+		Short: "多表导入：一次试导全部清单并给出总数，--bring 才写入 / check all lists of another system and show totals; --bring imports them",
 		Args:  cobra.MinimumNArgs(1),
 		RunE: func(c *cobra.Command, args []string) error {
 			return throughDoor(c, dir, func(door *control.Client) error {

@@ -26,7 +26,7 @@ func (t Text) In(lang string) string {
 		}
 		return t.EN
 	}
-	return reworded(t.ZH)
+	return reworded(t)
 }
 
 // Family groups kinds for menus and rights.

@@ -56,7 +56,7 @@ func unsaid(step *Step, op *envelope.Operation) (failed []Failed) {
 }
 
 func missingAt(path string, title Text) Failed {
-	message := Text{ZH: "请填写" + reworded(title.ZH), EN: "Fill in " + title.EN + "."}
+	message := Text{ZH: "请填写" + reworded(title), EN: "Fill in " + title.EN + "."}
 	return Failed{Path: path, Condition: Condition{Present: path, Message: message}}
 }
 

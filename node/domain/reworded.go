@@ -1,5 +1,7 @@
 package domain
 
+import "cmp"
+
 // rewordings has the present words for titles of shipped kinds. A title is part of its kind's hash, and records
 // stay pinned to their version, so the stored title cannot change. Import headers accept the stored title.
 // The pages have the same table in ui/src/shared/locale/reworded.ts.
@@ -14,9 +16,24 @@ var rewordings = map[string]string{
 	"修改机构":   "修改单位",
 	"撤销机构":   "撤销单位",
 	"恢复机构":   "恢复单位",
+	"上报指挥室":  "上报值班室",
+	"办结待核实":  "待核实",
+	"当场办结登记": "当场处理登记",
+	"已结案":    "已办结",
+	"自动结案":   "自动办结",
 	// The step opens an event at the desk and sets the field. It tells the police nothing.
 	"激化风险报公安": "上报激化风险",
 	"已报公安":    "已上报激化风险",
+}
+
+// sharedRewordings does the same where several steps or states have one Chinese title. The English title tells them apart.
+var sharedRewordings = map[Text]string{
+	{"办结", "Resolve"}:                "报结果",
+	{"当场办结", "Resolve on the spot"}:  "当场处理",
+	{"当场办结", "Resolved on the spot"}: "已当场处理",
+	{"核实通过", "Verify"}:               "核实结果",
+	{"核实通过", "Verified"}:             "待办结",
+	{"结案", "Close"}:                  "办结",
 }
 
 // englishRewordings does the same for English titles of steps. The Chinese title tells equal English ones apart.
@@ -51,9 +68,6 @@ var englishRewordings = map[Text]string{
 	{"已报公安", "Reported to the police"}:           "Risk of violence reported",
 }
 
-func reworded(title string) string {
-	if now, ok := rewordings[title]; ok {
-		return now
-	}
-	return title
+func reworded(title Text) string {
+	return cmp.Or(sharedRewordings[title], rewordings[title.ZH], title.ZH)
 }

@@ -8,7 +8,7 @@ section: admin
 priority: optional
 license: Apache-2.0
 description: |-
-  township command centre appliance (综合指挥中心)
+  township command centre appliance (综治中心)
   One self-contained program for the comprehensive command centre of a
   Chinese township: intake, flow, mediation, search, duty and wall.
 contents:

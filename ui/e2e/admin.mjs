@@ -99,7 +99,7 @@ export default async function ({ url, context, signIn, test }) {
     await page.getByRole('button', { name: '打印验收单' }).waitFor()
     await page.emulateMedia({ media: 'print' })
     const sheet = page.locator('.acceptance')
-    await sheet.getByRole('heading', { name: '枫桥镇综合指挥中心主机验收单' }).waitFor()
+    await sheet.getByRole('heading', { name: '枫桥镇综治中心主机验收单' }).waitFor()
     await lookAtPrint(page, 'acceptance-sheet')
     const text = await sheet.innerText()
     const [passed, failed] = [/✓ 通过/g, /▲ 未通过/g].map((mark) => text.match(mark)?.length ?? 0)

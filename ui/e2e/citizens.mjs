@@ -37,7 +37,7 @@ async function complaint({ test, open, duty, find, citizen, messages }) {
   })
 
   await test('the citizen reads the result before rating it, 不满意 proposes rework, and closing over it needs a reason', async () => {
-    await act(desk, '办结', async () => {
+    await act(desk, '报结果', async () => {
       await desk.locator('.step').getByText('群众会看到这段话').waitFor()
       await desk.fill('#f-result', '垃圾已清运。')
       await look(desk, 'citizens-text')
@@ -48,7 +48,7 @@ async function complaint({ test, open, duty, find, citizen, messages }) {
     await citizen.page.getByLabel('想说的话').fill('垃圾还在')
     await citizen.submit('评价')
     await desk.locator('.actions .btn.main', { hasText: '重办' }).waitFor()
-    await openMore(desk, '核实通过')
+    await openMore(desk, '核实结果')
     await desk.keyboard.press('Control+Enter')
     await desk.locator('.step .el-form-item__error', { hasText: '不再重办的理由' }).waitFor()
     await look(desk, 'citizens-dissatisfied')

@@ -72,7 +72,7 @@ export default async function ({ url, window, context, signIn, test }) {
     // The end of the case shows first. The rating is offered once the box has closed the call, and the page does not reload itself.
     await reads(given, '您满意吗')
     await citizen.getByText('未能达成协议，已告知其他解决途径').first().waitFor()
-    await desk.getByText('已结案').first().waitFor()
+    await desk.getByText('已办结').first().waitFor()
     await page.context().close()
   })
 
@@ -96,8 +96,8 @@ export default async function ({ url, window, context, signIn, test }) {
     await desk.getByText('信访事项 · 内容相近').waitFor()
     const letters = await signIn(await context({ viewport: { width: 1366, height: 768 } }), 'petition', '/app')
     await letters.goto(`${url}/app/r/${petition.id}`)
-    await letters.getByRole('button', { name: '请指挥室并案' }).click()
-    await letters.getByText('已提醒指挥室').waitFor()
+    await letters.getByRole('button', { name: '请值班室并案' }).click()
+    await letters.getByText('已提醒值班室').waitFor()
     await look(letters, 'twin')
     await letters.context().close()
     const hands = await effort(desk)

@@ -51,7 +51,7 @@ export default async function ({ url, window, context, signIn, test }) {
     await officers[reader]('POST', `/records/${row.id}/steps/dispatch`, { inputs: { to: village } })
 
     const cadre = await signIn(await context(phone), 'village', `/m/#r/${row.id}`)
-    await cadre.getByText('电话和来件原文由指挥室保管').waitFor()
+    await cadre.getByText('电话和来件原文由值班室保管').waitFor()
     assert(!/夏|0017/.test(await cadre.locator('main').innerText()), 'the village sees the reporter')
     assert(!/半年/.test(await cadre.locator('main').innerText()), 'the village reads the report itself')
     await desk.getByRole('button', { name: '转述给承办单位' }).click()
@@ -100,7 +100,7 @@ export default async function ({ url, window, context, signIn, test }) {
     await look(desk, 'outside-red')
 
     const wall = await (await context({ viewport: { width: 1920, height: 1080 } })).newPage()
-    await wall.goto(new URL((await sysadmin('POST', '/displays', { name: '指挥室', room: true })).body.url, url).href)
+    await wall.goto(new URL((await sysadmin('POST', '/displays', { name: '值班室', room: true })).body.url, url).href)
     await wall.getByText('枫溪江水位站红色预警').first().waitFor()
     await look(wall, 'outside-wall')
 

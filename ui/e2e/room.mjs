@@ -16,7 +16,7 @@ export async function roomTests({ url, password, context, test }) {
     await desk.fill('input[autocomplete=username]', 'sysadmin')
     await desk.fill('input[type=password]', password)
     await desk.keyboard.press('Enter')
-    await desk.locator('.name input').fill('指挥室')
+    await desk.locator('.name input').fill('值班室')
     await desk.getByLabel('大屏上的六位数字').fill('12')
     await desk.keyboard.press('Enter')
     await desk.getByText('没有屏幕在显示这六位数字').first().waitFor()
@@ -27,7 +27,7 @@ export async function roomTests({ url, password, context, test }) {
     await wall.keyboard.press('ArrowRight')
     await wall.locator('.incident', { hasText: '山脚处有烟雾' }).waitFor()
 
-    const { id } = (await admin('GET', '/displays')).body.items.find((d) => d.name === '指挥室')
+    const { id } = (await admin('GET', '/displays')).body.items.find((d) => d.name === '值班室')
     await admin('PUT', `/displays/${id}/layout`, { layout: 'visitor' })
     await until('nothing of staff or emergency', async () => !/方国栋|138|烟雾/.test(await wall.locator('body').innerText()))
     await admin('PUT', `/displays/${id}/layout`, { layout: 'normal' })

@@ -50,7 +50,7 @@ export async function signalTests({ url, context, test, admin, duty, desk, conne
 
       await acknowledgeAll(desk) // A ticket of unknown urgency still rings.
       assert((await uplink({ water_level: 13.5 })).outcome === 'new', 'the saved mapping makes no event')
-      const display = await (await person(url, 'sysadmin'))('POST', '/displays', { name: '指挥室', room: true })
+      const display = await (await person(url, 'sysadmin'))('POST', '/displays', { name: '值班室', room: true })
       await wall.goto(new URL(display.body.url, url).href)
       const still = wall.getByRole('img', { name: '天竺桥头的画面' })
       const first = await still.getAttribute('src')

@@ -26,7 +26,7 @@ export default async function ({ url, context, signIn, test }) {
     await button('回传答复').waitFor({ state: 'detached' })
   }
   async function check(hands, text, answer) {
-    await hands.click(button('核实结案', row(text)))
+    await hands.click(button('核实并办结', row(text)))
     await desk.getByRole('dialog').getByText(answer).waitFor()
     await hands.press('Control+Enter')
     await row(text).waitFor({ state: 'detached' })
@@ -72,7 +72,7 @@ export default async function ({ url, context, signIn, test }) {
     await hands.press('Control+Enter')
     await stationHands.click(button('签收', row('桥头路灯不亮', station)))
     await station.mouse.move(0, 0) // Rows keep their places under the pointer.
-    await stationHands.click(button('办结', row('桥头路灯不亮', station)))
+    await stationHands.click(button('报结果', row('桥头路灯不亮', station)))
     await station.getByRole('dialog').getByText('热线').first().waitFor()
     await station.locator('#f-result:focus').fill('已更换灯泡')
     await stationHands.press('Control+Enter')

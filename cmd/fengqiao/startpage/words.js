@@ -2,7 +2,7 @@
 // The page's texts, each in Chinese and English. The steps of a moment come from the server.
 export const words = /** @satisfies {Record<string, [string, string]>} */ ({
   other: ['English', '中文'],
-  title: ['枫桥 · 乡镇综合指挥中心', 'Fengqiao · a township’s command centre'],
+  title: ['枫桥 · 乡镇综治中心', 'Fengqiao · a township’s command centre'],
   what: ['接报、交办、调解、值班、应急，一个镇一台机器；县里看得到、催得动，断了网照常办事。',
     'Calls, dispatch, mediation and emergencies on one small server, the box. Each township has its own, ' +
     'shares its work with the county, and carries on when the network is down.'],
@@ -31,7 +31,7 @@ export const words = /** @satisfies {Record<string, [string, string]>} */ ({
   views: ['自己看看', 'Look around'],
   viewsAbout: ['点一个身份，直接进入。同一台机器的各个标签页会一起换成这个身份。', 'Each link signs you in, in all your tabs of that box.'],
   wall: ['大屏', 'Wall'],
-  wallDoes: ['枫桥镇指挥室的大屏', 'The display in the command room'],
+  wallDoes: ['枫桥镇值班室的大屏', 'The display in the command room'],
   duty: ['值班员', 'Duty officer'],
   dutyDoes: ['接电话、交办、催办', 'Takes calls and dispatches them'],
   officer: ['县中心人员', 'County officer'],

@@ -60,7 +60,7 @@ func (b *Box) Checklist(county api.County, lang string) (api.Checklist, error) {
 		add("recovery", county.CodeVersion > 0, system, "admin/county", say("恢复码", "Recovery code"),
 			say("在县中心的机器上建立县级联网并打印恢复码。", "On the county's box, make the county and print its recovery code."))
 	}
-	add("wall", displays > 0, system, "admin/displays", say("大屏", "Wall"), say("接入指挥中心的大屏。", "Connect the display of the command centre."))
+	add("wall", displays > 0, system, "admin/displays", say("大屏", "Wall"), say("接入综治中心的大屏。", "Connect the display of the command centre."))
 	return list, nil
 }
 

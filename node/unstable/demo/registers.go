@@ -117,11 +117,11 @@ func (s *seeder) plans() {
 		return out
 	}
 	s.life(s.morning(20), "leader", "project", "plan", map[string]any{
-		"title": "村级视频会议全覆盖", "type": "centre", "content": "每个村能和镇指挥中心视频会商。",
+		"title": "村级视频会议全覆盖", "type": "centre", "content": "每个村能和镇综治中心视频会商。",
 		"budget": int64(18_600_000), "funds": "镇财政", "staff": "综合执法队、各村联络员",
 	}, []move{{after: 2 * day, who: "leader", step: "begin", in: with(steps([]string{"设备采购", "各村安装", "联调验收"}, 5, 40, 60),
 		map[string]any{"to": enforcement})}})
-	checked := map[string]any{"title": "指挥中心季度自查"}
+	checked := map[string]any{"title": "综治中心季度自查"}
 	for _, key := range []string{"room", "desks", "screen", "staff", "nights", "rules"} {
 		checked[key] = "yes"
 	}
@@ -174,7 +174,7 @@ func (s *seeder) answering() {
 	}
 	for i, c := range registerTexts["cameras"] {
 		v := s.villages[i]
-		add("camera", map[string]any{"title": c.Title, "type": c.Type, "village": v.Code, "unit": "镇综合指挥中心", "phone": s.phone(),
+		add("camera", map[string]any{"title": c.Title, "type": c.Type, "village": v.Code, "unit": "镇综治中心", "phone": s.phone(),
 			"point": map[string]any{"lng": v.Lng + 1500, "lat": v.Lat + 900}})
 	}
 	s.responsibilities()

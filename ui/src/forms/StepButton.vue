@@ -1,5 +1,5 @@
 <script setup lang="ts">
-// Takes a matter's step from a row, without leaving the page. 受理, 签收 or 核实通过 is taken first where the step needs it.
+// Takes a matter's step from a row, without leaving the page. 受理, 签收 or 核实结果 is taken first where the step needs it.
 import { ref } from 'vue'
 import type { RecordView } from '../shared/types'
 import { takeFromRow, type RowStep } from './rowsteps'

@@ -17,7 +17,7 @@ export const rowSteps = useSteps(record, (after) => {
   useWorkbench().tick++
 })
 
-/** Steps that only open the way for another: 受理, 签收 and 核实通过. */
+/** Steps that only open the way for another: 受理, 签收 and 核实结果. */
 const preludes = ['accept', 'sign', 'verify']
 
 /** Finds the wanted step among the matter's actions, or behind one of the preludes. */

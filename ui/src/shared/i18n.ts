@@ -48,7 +48,7 @@ export const nthCall = (kind: string, n: number): string => t(kind === 'petition
 
 /** say picks the language of a text that a definition carries. */
 export const say = (x: { zh: string; en: string } | undefined): string =>
-  (x ? (lang.value === 'en' && rewordedEnglish(x)) || reworded(x.zh) : '')
+  (x ? (lang.value === 'en' && rewordedEnglish(x)) || reworded(x) : '')
 
 /** dictionary gives the words of an ability that lives in a folder of its own,
  *  and those that all share. A declared function exists before any module of a

@@ -64,7 +64,7 @@ func (p *play) dispatch(duty *client, event string, call sampleCall) error {
 		return err
 	}
 	if len(proposed.Units) == 0 || proposed.Units[0].Unsure {
-		p.say("系统拿不准该交给谁，这件事留在值班台。", "The box is not sure whose job this is, so the matter stays at the desk.")
+		p.say("系统拿不准该交给谁，这件事留在值班室。", "The box is not sure whose job this is, so the matter stays at the desk.")
 		return nil
 	}
 	var sent api.RecordRow

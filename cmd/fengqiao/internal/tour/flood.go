@@ -74,7 +74,7 @@ func (p *play) answerAtCounty(response string) error {
 					return false, err
 				}
 			}
-			p.say("县值班台响铃，值班员已确认。", "The report rings at the county, whose duty officer acknowledges it.")
+			p.say("县值班室响铃，值班员已确认。", "The report rings at the county, whose duty officer acknowledges it.")
 			return true, nil
 		}
 		cut := p.HomeIsCut()

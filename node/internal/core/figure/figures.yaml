@@ -30,13 +30,13 @@ figures:
     at: undated
   - id: open
     title: {zh: 在办, en: Open}
-    says: {zh: 此刻尚未结束的事项，含待核实、待结案的, en: "Matters that have not ended, also those that wait for a check or for closing"}
+    says: {zh: 此刻尚未结束的事项，含待核实、待办结的, en: "Matters that have not ended, also those that wait for a check or for closing"}
     at: open
     by: [unit, village, grid]
   - id: overdue
     title: {zh: 超期在办, en: Overdue}
     says:
-      zh: 此刻已过期限的在办事项，算在承办单位；报结后等核实的算在指挥室
+      zh: 此刻已过期限的在办事项，算在承办单位；报结果后等核实的算在值班室
       en: Open matters past a deadline, with their unit; a late check counts for the centre
     at: due
     by: [unit, village, grid]
@@ -84,7 +84,7 @@ figures:
 
   - id: resolved
     title: {zh: 报结, en: Resolved}
-    says: {zh: 承办单位报告办结的事件, en: Events that a unit reported as resolved}
+    says: {zh: 承办单位报了结果的事件, en: Events that a unit reported as resolved}
     kinds: [event]
     at: step
     steps: [resolved, self_resolved]
@@ -113,7 +113,7 @@ figures:
   - id: requests
     title: {zh: 应回复的诉求, en: Requests to answer}
     says:
-      zh: 信访件和群众经网络、热线、电话、窗口反映的事件，从答复、结案、备案或超期时算起
+      zh: 信访件和群众经网络、热线、电话、窗口反映的事件，从答复、办结、备案或超期时算起
       en: Petitions, and events that citizens brought themselves, from when they were answered, closed or filed, or became late
     kinds: [event, petition]
     at: settled
@@ -174,8 +174,8 @@ figures:
     whole: requests
     better: more
   - id: implement_rate
-    title: {zh: 落实率, en: Follow-through}
-    says: {zh: 已落实 ÷ 应落实, en: Carried out ÷ to carry out}
+    title: {zh: 答复兑现率, en: Follow-through}
+    says: {zh: 答复群众的事有多少真正办到：已落实 ÷ 应落实, en: Carried out ÷ to carry out}
     part: implemented
     whole: promised
     better: more

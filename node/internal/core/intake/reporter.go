@@ -98,10 +98,10 @@ func (in Intake) reporterNotes(v *view.Viewer, def *domain.Definition, r *domain
 		return nil, nil
 	}
 	if v.Policy.WithholdsReporter(v.Caller, r) {
-		text := strings.TrimSpace(v.Say("反映人的姓名、电话和来件原文由指挥室保管，需要时请向指挥室要 ",
+		text := strings.TrimSpace(v.Say("反映人的姓名、电话和来件原文由值班室保管，需要时请向值班室要 ",
 			"The desk keeps the reporter's name, telephone and own words. Ask there if you need them. ") + v.Policy.Phone(r.Custodian))
 		if domain.Accuses(def, r.Bare()) {
-			text += v.Say("。指挥室没有人知悉本件的，请先用“回避和知悉人员”加上一位。", " If nobody there may know of this matter, name somebody first.")
+			text += v.Say("。值班室没有人知悉本件的，请先用“回避和知悉人员”加上一位。", " If nobody there may know of this matter, name somebody first.")
 		}
 		return []api.RecordNote{{ID: "reporter", Text: text}}, nil
 	}

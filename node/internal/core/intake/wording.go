@@ -230,7 +230,7 @@ func guardReportedFields(t *matter.Turn, d *matter.Draft, r *domain.Record, wron
 	}
 	for _, path := range paths {
 		if lookup.IsReportedField(d.Def, r, path) {
-			wrong.Add(path, "reporter_withheld", "来件原文由指挥室保管，要改请留言告诉指挥室",
+			wrong.Add(path, "reporter_withheld", "来件原文由值班室保管，要改请留言告诉值班室",
 				"The desk keeps the words of the report. Leave it a message if they need correcting.")
 		}
 	}

@@ -45,7 +45,7 @@ func (b *Lookup) StepName(op *envelope.Operation) domain.Text {
 	}
 	name := domain.Text{ZH: def.Title.ZH + "：" + op.Step, EN: def.Title.EN + ": " + op.Step}
 	if step, ok := def.StepOrWithdrawal(op.Step); ok {
-		name = domain.Text{ZH: def.Title.ZH + "：" + step.Title.ZH, EN: def.Title.EN + ": " + step.Title.In("en")}
+		name = domain.Text{ZH: def.Title.ZH + "：" + step.Title.In("zh"), EN: def.Title.EN + ": " + step.Title.In("en")}
 	}
 	return name
 }

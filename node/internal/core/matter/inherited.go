@@ -81,7 +81,7 @@ func AwaitsReporter(p *policy.Policy, c policy.Caller, def *domain.Definition, r
 }
 
 // AskForReporter says why a case cannot be accepted yet.
-var AskForReporter = domain.Text{ZH: "申请人的姓名和电话还由指挥室保管，指挥室提供后才能受理",
+var AskForReporter = domain.Text{ZH: "申请人的姓名和电话还由值班室保管，值班室提供后才能受理",
 	EN: "The desk still keeps the applicant's name and telephone. The case can be accepted once the desk has released them."}
 
 // spreading are the effects that guardInherited refuses for every input.

@@ -86,7 +86,7 @@ func guardMeasured(p *policy.Policy, d *Draft, r *domain.Record) error {
 	const code = "measured_by"
 	if r == nil && d.Def.ID == records.KindEvent && d.Values.Open[domain.FieldRating] != nil ||
 		r != nil && judgesOwnWork(p, d.Caller, d.Def, d.Step, r) {
-		return errs.Wrong("step", code, "本单位承办的事项，不能自己核实、评价或撤销，请留言告诉指挥室",
+		return errs.Wrong("step", code, "本单位承办的事项，不能自己核实、评价或撤销，请留言告诉值班室",
 			"A unit cannot verify, rate or drop its own work. Write to the desk.")
 	}
 	if r == nil {
@@ -99,7 +99,7 @@ func guardMeasured(p *policy.Policy, d *Draft, r *domain.Record) error {
 	corrects := d.Step.Effect == domain.Amend
 	if d.changes(r, records.FieldUrgency) &&
 		!records.Graver(records.Text(d.Values.Open[records.FieldUrgency]), r.Text(records.FieldUrgency)) {
-		wrong.Add(records.FieldUrgency, code, "紧急程度只能调高；时间不够请申请延期，定得不对请留言告诉指挥室",
+		wrong.Add(records.FieldUrgency, code, "紧急程度只能调高；时间不够请申请延期，定得不对请留言告诉值班室",
 			"A unit can only raise the urgency. Ask for more time, or write to the desk if it is wrong.")
 	}
 	for _, key := range LockedFields(p, d.Caller, d.Def, r) {

@@ -105,7 +105,7 @@ func (p *Policy) Centre(code string) (lng, lat float64, known bool) {
 // whoever starts one is asked about a post once.
 
 // deskPosts are those who start the response themselves.
-var deskPosts = []string{"值班员", "值班室", "带班领导", "指挥室", "综合指挥室"}
+var deskPosts = []string{"值班员", "值班室", "带班领导", "综治中心", "指挥室", "综合指挥室"}
 
 // UnitsNamed finds the unit of a tenant that a post names: by its name, by a
 // former one, or by the end of a longer one, such as 枫桥镇应急管理站.

@@ -56,7 +56,7 @@ var LaterMarks = map[string]domain.Text{
 	MarkNotable:       {ZH: "乡贤意见", EN: "Opinion of a notable"},
 	MarkDigestRead:    {ZH: "审阅并共享摘要", EN: "Digest read and released"},
 
-	MarkWording:    {ZH: "指挥室转述", EN: "The desk's wording"},
+	MarkWording:    {ZH: "值班室转述", EN: "The desk's wording"},
 	MarkFilesGiven: {ZH: "提供附件", EN: "Give the attachments"},
 	MarkRemark:     {ZH: "转办时的留言", EN: "Message with the conversion"},
 

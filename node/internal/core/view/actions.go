@@ -65,7 +65,7 @@ func (v *Viewer) actions(def *domain.Definition, r *domain.Record) ([]api.Action
 func (v *Viewer) action(def *domain.Definition, step *domain.Step, r *domain.Record, objects matter.Objector) (api.Action, error) {
 	a := api.Action{Step: step.ID, Title: step.Title.In(v.Lang), Effect: string(step.Effect), Allowed: true,
 		Note: step.Note, Document: step.Document, Holder: string(step.Holder)}
-	a.Initials = initialsOf(step.Title.ZH)
+	a.Initials = initialsOf(step.Title.In("zh"))
 	if matter.OnBehalf(v.Policy, v.Caller, def, step, r) {
 		a.Title, a.For = v.actionTitle(def, step, r), v.HolderName(def, r)
 	}

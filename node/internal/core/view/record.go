@@ -841,7 +841,7 @@ func (v *Viewer) files(f lookup.Found) ([]api.File, error) {
 			}
 		}
 		if !slices.Contains(given, file) {
-			item.Readable, item.Note = false, v.Say("来件的附件由指挥室保管，需要时请向指挥室要", "The desk keeps this attachment. Ask there if you need it.")
+			item.Readable, item.Note = false, v.Say("来件的附件由值班室保管，需要时请向值班室要", "The desk keeps this attachment. Ask there if you need it.")
 		} else if f.Sight >= domain.SightText || own {
 			item.Name = v.Box.Files.Name(f.Def, f.Record, file)
 		}

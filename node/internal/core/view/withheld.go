@@ -101,9 +101,9 @@ func (v *Viewer) noteWithoutReporter(r *domain.Record, f envelope.SealedField, t
 	case lookup.IsReportedNote(e) && v.lacksPlace(r):
 		return v.Box.Lookup.RedactButPlace(from, text)
 	case w.Covers(e): // This includes an earlier wording, which may have been corrected because it said too much.
-		return released.Say[released.Unit](v.Lang, "（见指挥室最新的转述）", "(See the desk's latest wording.)").String(), nil
+		return released.Say[released.Unit](v.Lang, "（见值班室最新的转述）", "(See the desk's latest wording.)").String(), nil
 	}
-	return released.Say[released.Unit](v.Lang, "（有补充，指挥室还没有转述）", "(Something was added. The desk has not worded it yet.)").String(), nil
+	return released.Say[released.Unit](v.Lang, "（有补充，值班室还没有转述）", "(Something was added. The desk has not worded it yet.)").String(), nil
 }
 
 func (v *Viewer) titleForUnit(def *domain.Definition, r *domain.Record, w lookup.Wording) unitText {
@@ -111,14 +111,14 @@ func (v *Viewer) titleForUnit(def *domain.Definition, r *domain.Record, w lookup
 		return w.Text.FirstLine().Cut(longestTitle)
 	}
 	subject := released.Field[released.Unit](v, def, r, def.Search.Type)
-	return released.Join(" ", subject, released.Say[released.Unit](v.Lang, "（待指挥室转述）", "(not worded yet)"))
+	return released.Join(" ", subject, released.Say[released.Unit](v.Lang, "（待值班室转述）", "(not worded yet)"))
 }
 
 func (v *Viewer) storyForUnit(w lookup.Wording) unitText {
 	if w.Note != nil {
 		return w.Text
 	}
-	return released.Say[released.Unit](v.Lang, "来件原文由指挥室保管，指挥室还没有转述。着急的请打电话问。",
+	return released.Say[released.Unit](v.Lang, "来件原文由值班室保管，值班室还没有转述。着急的请打电话问。",
 		"The desk keeps the report and has not worded it yet. Call there if it cannot wait.")
 }
 

@@ -37,7 +37,7 @@ func (s *service) declare(v *view.Viewer, f lookup.Found, out *api.Record) error
 		case occasion == outward.None:
 		case occasion == outward.Reply:
 			if at >= 0 && !m.speaksForOffice(v.Policy, v.Caller) {
-				out.Actions[at].NoteTitle = v.Say("群众也能看到（指挥室核对后）", "The citizen reads it too, after the desk's check")
+				out.Actions[at].NoteTitle = v.Say("群众也能看到（值班室核对后）", "The citizen reads it too, after the desk's check")
 			} else if at >= 0 {
 				out.Actions[at].NoteTitle = v.Say("群众也能看到", "The citizen reads it too")
 			}
@@ -101,7 +101,7 @@ func (m *situation) answer(v *view.Viewer, occasion outward.Occasion, t template
 	}
 	hints := []string{v.Say("只发出这段话。", "Only this text leaves the office.")}
 	if !m.speaksForOffice(v.Policy, v.Caller) {
-		hints[0] = v.Say("指挥室核对后才发出。", "It leaves once the desk has checked it.")
+		hints[0] = v.Say("值班室核对后才发出。", "It leaves once the desk has checked it.")
 	}
 	if m.shares() && occasion != outward.Reply {
 		hints = append(hints, v.Say("并入此件的其他反映人也会看到，请不要写任何人的个人情况；登记过的姓名会换成“当事人”。",

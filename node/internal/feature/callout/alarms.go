@@ -163,7 +163,7 @@ func (b *Callouts) beginRound(ctx context.Context, alarm *domain.Record, n int) 
 	if def, _, _ := b.app.Node.Policy().Kind(muster.Kind); def.Level <= domain.LevelWords {
 		reason = "other"
 	}
-	fields := map[string]any{"title": "特急告警没有人确认，请打开值班台确认", "type": reason, "minutes": alarmMinutes,
+	fields := map[string]any{"title": "特急告警没有人确认，请打开工作台确认", "type": reason, "minutes": alarmMinutes,
 		"teams/0/people": people, "teams/0/needed": 1}
 	_, err = b.app.Commands.CreateWith(ctx, b.app.Commands.SystemCaller(alarm.Custodian), roundID(alarm, n), muster.Kind, "",
 		matter.Input{Fields: fields}, follows(alarm.ID))

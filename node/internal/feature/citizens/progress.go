@@ -212,7 +212,7 @@ func (b *Citizens) addHeld(r *domain.Record, a *wire.Answer) error {
 		}
 		said, err := b.ownWords(held, fieldContent)
 		if !records.PassedOn(held) {
-			what := domain.Text{ZH: "您补充了情况，由指挥室单独办理", EN: "You added something, which the desk handles apart"}
+			what := domain.Text{ZH: "您补充了情况，由值班室单独办理", EN: "You added something, which the desk handles apart"}
 			a.Lines = append(a.Lines, lineOf(held.Steps[0].At, what, "", said))
 		}
 		unannounced := func(t outward.Text) bool { return t.State == "" && t.Occasion != outward.Reply }

@@ -117,7 +117,7 @@ func (b *Citizens) giveReceipt(c *route.Call, id envelope.RecordID, _ route.None
 	}
 	var wrong errs.InputError
 	if !mayGive(b.app.Node.Policy(), c.Caller, def, r) {
-		wrong.Add("", "not_yours", "请由指挥室或登记人给查询编号", "The desk, or whoever registered the matter, gives the receipt.")
+		wrong.Add("", "not_yours", "请由值班室或登记人给查询编号", "The desk, or whoever registered the matter, gives the receipt.")
 		return out, &wrong
 	}
 	at, paired, err := b.pairingOf(r.Custodian)

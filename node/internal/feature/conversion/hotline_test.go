@@ -106,7 +106,7 @@ func TestAcceptanceAnswersTheHotline(t *testing.T) {
 			t.Error("the hotline's deadline runs on")
 		}
 		h.reply(petition, "差额已补发。")
-		h.expectAnswer("已结案 差额已补发。")
+		h.expectAnswer("已办结 差额已补发。")
 	})
 }
 

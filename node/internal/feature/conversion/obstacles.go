@@ -78,7 +78,7 @@ func (s *service) obstacle(p *policy.Policy, d *matter.Draft, r *domain.Record, 
 		return err
 	}
 	if p.WithholdsReporter(d.Caller, r) {
-		return errs.Wrong("", "reporter_withheld", "反映人的姓名和电话由指挥室保管，请指挥室转办，或先提供给您",
+		return errs.Wrong("", "reporter_withheld", "反映人的姓名和电话由值班室保管，请值班室转办，或先提供给您",
 			"The desk keeps the reporter's name and telephone. Ask the desk to convert the matter, or to release them first.")
 	}
 	if _, has := target.FieldAt(domain.FieldCommittee); has && committeeFor(p, d.Caller, r) == "" {

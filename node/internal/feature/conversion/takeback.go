@@ -45,7 +45,7 @@ func (s *service) release(d *matter.Draft, source *domain.Record) (drafts []*mat
 		if err != nil {
 			return drafts, ignoreMissing(err)
 		}
-		text := "原件 " + source.Number + " 已由指挥室收回自办，本件的结果不再答复给它。" + whyTakenBack(d, source, successor)
+		text := "原件 " + source.Number + " 已由值班室收回自办，本件的结果不再答复给它。" + whyTakenBack(d, source, successor)
 		notes, err := s.tell(source, successor, text)
 		if err != nil {
 			return nil, err

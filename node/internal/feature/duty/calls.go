@@ -230,7 +230,7 @@ func annotateCalls(v *view.Viewer, f lookup.Found, out *api.Record) error {
 		text += v.Say("，已提醒"+holder, ", and "+holder+" was alerted")
 	}
 	if records.CalledAfterCheck(f.Record) {
-		text += v.Say("。核实后又来电，不会自动结案，请决定重办还是结案", ". It came after the check, so reopen or close the matter yourself")
+		text += v.Say("。核实后又来电，不会自动办结，请决定重办还是办结", ". It came after the check, so reopen or close the matter yourself")
 	}
 	out.Notes = append(out.Notes, api.RecordNote{ID: "called_again", Urgent: true, Text: text + " · " + records.ClockTime(last)})
 	return nil

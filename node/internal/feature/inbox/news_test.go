@@ -282,7 +282,7 @@ func TestAReporterHearsTheOutcome(t *testing.T) {
 
 	for step, r := range map[string]*domain.Record{
 		"不予受理": b.Take("duty", report(object{"restricted": "minor"}), "reject", reject),
-		"结案":   finish(report(object{"restricted": "minor"})),
+		"办结":   finish(report(object{"restricted": "minor"})),
 	} {
 		b.Advance(time.Second)
 		expectNews(b, "grid", r, view.GroupOutcome, step, true)

@@ -80,7 +80,7 @@ func TestJusticeOfficeWorksOnEveryApplication(t *testing.T) {
 
 func refer(b *apptest.Box, r *domain.Record) {
 	_, err := b.Step(b.T.Context(), b.People["justice"], r.ID, "lack", "", matter.Input{Note: "身份证"})
-	if !errors.Is(err, errs.ErrForbidden) || inboxRow(b, "justice", r.ID.String()).Progress != "待指挥室交司法所" {
+	if !errors.Is(err, errs.ErrForbidden) || inboxRow(b, "justice", r.ID.String()).Progress != "待值班室交司法所" {
 		b.T.Errorf("a step that earlier releases refuse gives %v, or the office is not told why", err)
 	}
 	b.Take("duty", r, inboxRow(b, "duty", r.ID.String()).Action.Step, matter.Input{})

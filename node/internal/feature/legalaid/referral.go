@@ -83,7 +83,7 @@ func offerReferral(v *view.Viewer, f lookup.Found, out *api.Record) error {
 	}
 	button := referButton(v, f)
 	out.Notes = append(out.Notes, api.RecordNote{ID: actionRefer, Button: button,
-		Text: v.Say("这件申请要由指挥室按“交司法所”，司法所才能办理。",
+		Text: v.Say("这件申请要由值班室按“交司法所”，司法所才能办理。",
 			"The justice office can act on this application once the desk has referred it.")})
 	if button != nil {
 		out.Actions = append(out.Actions, api.Action{Step: button.Step, Effect: button.Step, Title: button.Title, Allowed: true})
@@ -98,7 +98,7 @@ func (s *service) referralRows(_ context.Context, v *view.Viewer) (rows []view.I
 			return
 		}
 		row := view.InboxRow{Key: f.Record.ID.String(), Group: view.GroupSign, Matter: &f,
-			Progress: v.Say("待指挥室交司法所", "The desk has yet to refer it")}
+			Progress: v.Say("待值班室交司法所", "The desk has yet to refer it")}
 		if button := referButton(v, f); button != nil {
 			row.Group, row.Action = view.GroupDispatch, view.InboxAction{Title: button.Title, Step: button.Step}
 		}

@@ -616,7 +616,7 @@ func (p *filler) cards() []printing.Block {
 		clock, _ := p.f.Def.Clock(c.Clock)
 		title := c.Clock
 		if clock != nil {
-			title = clock.Title.ZH
+			title = clock.Title.In("zh")
 		}
 		b.Rows = append(
 			b.Rows,

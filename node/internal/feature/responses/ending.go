@@ -66,7 +66,7 @@ func (b *Responses) keepAtDesk(c policy.Caller, end *matter.Draft, response *dom
 	box, p := b.app.Commands.SystemCaller(response.Custodian), b.app.Node.Policy()
 	in := matter.Input{Fields: map[string]any{
 		"title": titleFor(people),
-		"content": fmt.Sprintf("%s终止时，%s。由%s接着负责。请逐一核实，确认全部安全后再办结。",
+		"content": fmt.Sprintf("%s终止时，%s。由%s接着负责。请逐一核实，确认全部安全后再报结果。",
 			cmp.Or(response.Number, "应急响应"), people, typed(end, incident.FieldPeopleTo)),
 		records.FieldUrgency: records.UrgencyEmergency,
 	}}

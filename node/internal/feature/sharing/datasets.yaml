@@ -4,7 +4,7 @@ sets:
   - id: events
     title: {zh: 事件, en: Events}
     kind: event
-    owner: {zh: 综合指挥中心, en: Command centre}
+    owner: {zh: 综治中心, en: Command centre}
     cycle: {zh: 实时, en: Live}
     columns: [编号=number, 类别=type, 来源=source, 紧急程度=urgency, 村社=village, 村社代码=village_code, 状态=state, 承办单位=unit,
       登记时间=reported_at, 办结时间=done_at, 满意度=rating]

@@ -111,7 +111,7 @@ func TestLeaderDemandsAnAnswerAfterARedCardAndHearsTheResult(t *testing.T) {
 	b.Advance(time.Minute)
 	b.Take("station", r, "resolve", matter.Input{Fields: map[string]any{"result": "已修好"}})
 	b.Advance(time.Minute)
-	if inbox := fmt.Sprint(apptest.Call[any](b, "leader", "getInbox", "", nil)); !strings.Contains(inbox, "司法所 办结") {
+	if inbox := fmt.Sprint(apptest.Call[any](b, "leader", "getInbox", "", nil)); !strings.Contains(inbox, "司法所 报结果") {
 		t.Errorf("the leader does not hear of the result: %s", inbox)
 	}
 }

@@ -145,7 +145,7 @@ func (b *Tickets) annotateTwins(v *view.Viewer, f lookup.Found, out *api.Record)
 			return nil
 		}
 		if !b.integrations.Done(r) {
-			text += v.Say("本件仍在计时，请备案或办结。", " Its deadlines still run, so file or resolve it.")
+			text += v.Say("本件仍在计时，请备案或报结果。", " Its deadlines still run, so file or resolve it.")
 		}
 		out.Notes = append(out.Notes, api.RecordNote{ID: noteTwin, Text: text, Button: button(records.MarkTwinKeeps)})
 	case len(twins.Undecided) > 0:

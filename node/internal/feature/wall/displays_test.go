@@ -11,7 +11,7 @@ func TestStoredSample(t *testing.T) {
 		return `{"format":1,"version":` + version + `,"layouts":[{"id":"normal","seconds":30,"pages":[{"id":"overview","panels":["` +
 			panel + `"]}]}]}`
 	}
-	stored := `{"displays":{"00ff":{"id":"d1","name":"指挥室","at":1,"layout":"normal","room":true}},"layouts":` + layouts("1", "map") +
+	stored := `{"displays":{"00ff":{"id":"d1","name":"值班室","at":1,"layout":"normal","room":true}},"layouts":` + layouts("1", "map") +
 		`,"arranged":` + layouts("3", "week") + `,"before":` + layouts("2", "flow") + `}`
 	var s Screens
 	if err := json.Unmarshal([]byte(stored), &s); err != nil {
@@ -24,7 +24,7 @@ func TestStoredSample(t *testing.T) {
 
 func TestStoredSampleWithBoundDisplay(t *testing.T) {
 	var d display
-	if err := json.Unmarshal([]byte(`{"id":"d1","name":"指挥室","room":true,"browser":"first"}`), &d); err != nil || d.Browser != unbound {
+	if err := json.Unmarshal([]byte(`{"id":"d1","name":"值班室","room":true,"browser":"first"}`), &d); err != nil || d.Browser != unbound {
 		t.Errorf("%+v, %v", d, err)
 	}
 }

@@ -156,11 +156,11 @@ func (b *Wall) annotateScene(v *view.Viewer, f lookup.Found, out *api.Record) er
 	show := &api.NextStep{Step: records.MarkOnWall, Title: v.Say("上墙", "Show on the wall")}
 	if scene == nil {
 		out.Notes = append(out.Notes, api.RecordNote{ID: "wall", Button: show,
-			Text: v.Say("指挥室大屏只显示类别和村名。", "The command room's wall shows only its type and village.")})
+			Text: v.Say("值班室大屏只显示类别和村名。", "The command room's wall shows only its type and village.")})
 		return err
 	}
 	out.Notes = append(out.Notes, api.RecordNote{ID: "wall",
-		Text: v.Say("指挥室大屏可以显示标题、地点、照片和附近的视频画面。",
+		Text: v.Say("值班室大屏可以显示标题、地点、照片和附近的视频画面。",
 			"The command room's wall may show its title, address and picture, and the cameras nearby."),
 		Button: &api.NextStep{Step: records.MarkOffWall, Title: v.Say("撤下", "Take it off")}})
 	if awaitsDesk(f.Record) {

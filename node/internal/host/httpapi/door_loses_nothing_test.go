@@ -203,7 +203,7 @@ func (d doorway) gatewaySecret() {
 
 func (d doorway) scene() {
 	var display api.Display
-	d.clients[system].want(201, "POST", "/displays", values{"name": "指挥室", "room": true}, &display)
+	d.clients[system].want(201, "POST", "/displays", values{"name": "值班室", "room": true}, &display)
 	_, token, _ := strings.Cut(display.URL, "token=")
 	var alarms api.AlarmList
 	d.clients[duty].want(200, "GET", "/alarms", nil, &alarms)

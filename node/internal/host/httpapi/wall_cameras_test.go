@@ -52,7 +52,7 @@ func (d doorway) cameras() {
 	}
 	flood, knife, puddle := event("桥头山洪", "emergency"), event("西门有人持刀", "emergency"), event("车库进水", "normal")
 	d.clients[duty].want(200, "POST", "/records/"+flood+"/steps/on_wall", values{}, nil)
-	room, hall := d.displayToken("指挥室", true), d.displayToken("大厅", false)
+	room, hall := d.displayToken("值班室", true), d.displayToken("大厅", false)
 	sees := func(token, camera, matter string) bool {
 		status, body := d.seenBy(token, "/wall/cameras/"+camera+"?record="+matter)
 		if status != 404 && !bytes.Equal(body, photo.Bytes()) {

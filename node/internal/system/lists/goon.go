@@ -64,7 +64,7 @@ var stageWords = map[string][]string{
 	"in_progress":    workingWords,
 	"handling":       workingWords,
 	"mediating":      workingWords,
-	"resolved":       {"待核实", "待审核", "待回访", "待评价"},
+	"resolved":       {"办结待核实", "待审核", "待回访", "待评价"},
 	"replied":        {"待送达", "已出具答复意见"},
 	"agreed_written": {"达成协议待履行"},
 	"performing":     {"待履行", "部分履行"},
@@ -88,9 +88,9 @@ func (l *List) standingColumns() {
 		Synonyms: []string{"状态", "当前状态", "事件状态", "案件状态", "信访状态", "事项状态", "处理状态", "办理环节", "当前环节", "办理进度", "是否办结", "是否结案"}}
 	for _, s := range l.Stages {
 		to, _ := l.Def.State(s.To)
-		state.Codes = append(state.Codes, domain.Code{Code: s.To, ZH: to.Title.ZH, EN: to.Title.EN})
+		state.Codes = append(state.Codes, domain.Code{Code: s.To, ZH: to.Title.In("zh"), EN: to.Title.EN})
 		for _, word := range stageWords[s.To] {
-			if word != to.Title.ZH {
+			if word != to.Title.In("zh") {
 				state.Words = append(state.Words, sheet.Word{Text: word, Code: s.To})
 			}
 		}

@@ -215,20 +215,8 @@ var roleWords = []sheet.Word{
 		Code: domain.RoleGridMember,
 	}, {Text: "兼职网格员", Code: domain.RoleGridMember}, {Text: "网格长", Code: domain.RoleGridMember}, {Text: "人民调解员", Code: domain.RoleMediator},
 	{Text: "专职调解员", Code: domain.RoleMediator}, {Text: "Duty", Code: domain.RoleDutyOfficer},
-	{Text: "值班员", Code: domain.RoleDutyOfficer}, {Text: "站所人员", Code: domain.RoleStationOfficer},
-}
-
-// exportedAs holds the words that released exports have for some codes. Programs may read them, so they stay although the screens changed.
-var exportedAs = map[string]string{domain.RoleDutyOfficer: "指挥室坐席", domain.RoleStationOfficer: "站办所人员", domain.LevelStation: "站办所"}
-
-func asExported(codes []domain.Code) []domain.Code {
-	codes = slices.Clone(codes)
-	for i, c := range codes {
-		if word, differs := exportedAs[c.Code]; differs {
-			codes[i].ZH = word
-		}
-	}
-	return codes
+	{Text: "指挥室坐席", Code: domain.RoleDutyOfficer}, {Text: "站办所人员", Code: domain.RoleStationOfficer},
+	{Text: "带班领导", Code: domain.RoleLeader}, {Text: "Duty leader", Code: domain.RoleLeader},
 }
 
 // peopleList: accounts with a business role. The three administrators are
@@ -240,17 +228,13 @@ func (b *Lists) peopleList(l *List) {
 	l.pick(b, "name", "人员姓名")
 	l.pick(b, "phone", phoneNames...)
 	l.pick(b, "post", "岗位")
-	role := sheet.Field{Key: "role", Words: roleWords, Title: domain.Text{ZH: "角色", EN: "Role"}, Required: true, Type: sheet.TypeCodes,
-		Codes: []domain.Code{
-			{Code: domain.RoleLeader, ZH: "带班领导", EN: "Duty leader"},
-		}}
+	role := sheet.Field{Key: "role", Words: roleWords, Title: domain.Text{ZH: "角色", EN: "Role"}, Required: true, Type: sheet.TypeCodes}
 	if t, ok := b.Ledger.Kinds.Embedded.Table("role"); ok {
 		for _, r := range t.Rows() {
 			if !r.Hidden && !domain.Excludes(r.Code.Code, domain.RoleLeader) {
 				role.Codes = append(role.Codes, r.Code)
 			}
 		}
-		role.Codes = asExported(role.Codes)
 	}
 	l.Fields = append(
 		l.Fields,

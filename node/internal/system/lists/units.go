@@ -21,7 +21,7 @@ const fieldParent = "parent"
 func (b *Lists) organisationList(l *List) {
 	levels := []string{domain.LevelStation, domain.LevelGrid}
 	called := []string{"机构名称", "单位名称", "站所名称", "网格名称", "部门名称", "科室名称", "站办所", "站所", "部门", "科室", "单位"}
-	l.title = domain.Text{ZH: "站办所和网格", EN: "Stations and grids"}
+	l.title = domain.Text{ZH: "站所和网格", EN: "Stations and grids"}
 	switch l.id {
 	case ListCommittees:
 		levels, called = []string{domain.LevelCommittee}, []string{"机构名称", "单位名称", "调委会名称", "委员会名称"}
@@ -36,8 +36,8 @@ func (b *Lists) organisationList(l *List) {
 	if l.id == ListStations {
 		f := l.pick(b, "level", "类别", "类型", "级别")
 		f.Required = false
-		f.Words = []sheet.Word{{Text: "站所", Code: domain.LevelStation}}
-		f.Codes = slices.DeleteFunc(asExported(f.Codes), func(c domain.Code) bool { return !slices.Contains(levels, c.Code) })
+		f.Words = []sheet.Word{{Text: "站办所", Code: domain.LevelStation}}
+		f.Codes = slices.DeleteFunc(slices.Clone(f.Codes), func(c domain.Code) bool { return !slices.Contains(levels, c.Code) })
 		l.pick(b, "grid_kind")
 		keys = append(keys, "level", "grid_kind")
 	}

@@ -139,7 +139,7 @@ export const t = dictionary({
   'near.km': { zh: '{n} 公里', en: '{n} km' },
   'near.map': { zh: '事发地周围 {n} 人的位置，与名单序号对应', en: 'People near the matter ({n}), numbered as in the list' },
   'position.share': {
-    zh: '共享我的位置，便于指挥室就近派人（只留最后一处）',
+    zh: '共享我的位置，便于值班室就近派人（只留最后一处）',
     en: 'Share my position, so that the nearest person can be sent (only the latest is kept)',
   },
   'position.insecure': { zh: '当前连接未加密，浏览器不提供位置；请用 https 打开', en: 'The browser gives no position without HTTPS' },

@@ -58,5 +58,5 @@ export const t = dictionary({
   zone: { zh: '{village} {title}（{n} 户）', en: '{village}: {title} ({n} {n|household|households})' },
   begin: { zh: '组织转移', en: 'Begin the evacuation' },
   purpose: { zh: '名单只用于这次转移，响应终止 30 天后自动清除。', en: 'The list serves this evacuation alone, and is erased 30 days after the response.' },
-  gone: { zh: '这次转移已经结束。还没发出的勾选仍会送到值班台。', en: 'This evacuation has ended. Unsent entries will still reach the desk.' },
+  gone: { zh: '这次转移已经结束。还没发出的勾选仍会送到值班室。', en: 'This evacuation has ended. Unsent entries will still reach the desk.' },
 })

@@ -21,7 +21,7 @@ export const links = (): Link[] => [
     at: ['data', 'accounts'],
     order: 2,
     initials: 'drhqr',
-    also: '整体迁入 表格 excel',
+    also: '多表导入 迁入 表格 excel',
     may: (session) => session.has('system_admin', 'security_admin'),
   },
 ]

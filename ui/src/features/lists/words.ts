@@ -41,7 +41,7 @@ export const t = dictionary({
   'import.undoAsk': { zh: '撤销这次导入的 {n} 行？', en: 'Take back the {n} {n|row|rows} of this import?' },
   'import.template': { zh: '下载模板', en: 'Download a template' },
   'import.working': { zh: '正在处理…', en: 'Working…' },
-  'move.title': { zh: '整体迁入', en: 'Move in' },
+  'move.title': { zh: '多表导入', en: 'Move in' },
   'move.hint': {
     zh: '把原系统导出的全部清单一起放进来：多个文件、一个 ZIP 或含多张清单的工作簿。先一起试导，不写入任何数据；总数与原系统核对一致后再导入。',
     en:

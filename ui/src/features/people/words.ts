@@ -33,7 +33,7 @@ export const t = dictionary({
   'colleague.needRole': { zh: '请选择角色和单位', en: 'Choose a role and a unit.' },
   'colleague.needUser': { zh: '请填写用户名', en: 'Give a user name.' },
   'colleague.noPhone': { zh: '未登记', en: 'None' },
-  'slip.title': { zh: '{box}指挥中心登录单', en: 'Sign-in slip for {box}' },
+  'slip.title': { zh: '{box}综治中心登录单', en: 'Sign-in slip for {box}' },
   'slip.password': { zh: '初始密码', en: 'First password' },
   'slip.console': { zh: '电脑打开', en: 'On a PC' },
   'slip.phone': { zh: '手机打开', en: 'On a phone' },

@@ -99,7 +99,7 @@ export const t = dictionary({
   tryStill: { zh: '试看抓图', en: 'Try the snapshot' },
   still: { zh: '摄像头此刻的画面', en: 'What the camera sees now' },
   stillHint: {
-    zh: '填了抓图地址的点位，附近有特急事件时会显示在指挥室大屏上。查看会记入审计。',
+    zh: '填了抓图地址的点位，附近有特急事件时会显示在值班室大屏上。查看会记入审计。',
     en: "A camera with a snapshot address appears on the command room's wall when an emergency is near. Looking is logged.",
   },
   lookHint: { zh: '在新窗口打开；谁在什么时候为哪件事查看，记入审计', en: 'Opens a window. The audit keeps who looked, when and for which matter.' },

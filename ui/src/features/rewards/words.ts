@@ -29,7 +29,7 @@ export const t = dictionary({
   capped: { zh: '应得 {n}，已封顶', en: 'capped from {n}' },
   alike: { zh: '一周内同地同类', en: 'Alike within a week' },
   unchecked: { zh: '{n} 件卷宗还没评查合格', en: 'Dossiers not passed yet: {n}' },
-  private: { zh: '明细只有本人和指挥中心能看。', en: 'The lines are for that person and the centre.' },
+  private: { zh: '明细只有本人和综治中心能看。', en: 'The lines are for that person and the centre.' },
   strike: { zh: '剔除', en: 'Strike' },
   restore: { zh: '恢复', en: 'Restore' },
   reason: { zh: '理由', en: 'Reason' },

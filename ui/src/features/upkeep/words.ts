@@ -83,7 +83,7 @@ export const t = dictionary({
   },
   'processing.print': { zh: '个人信息处理活动记录', en: 'Register of processing' },
   'acceptance.print': { zh: '打印验收单', en: 'Print acceptance sheet' },
-  'acceptance.title': { zh: '{place}综合指挥中心主机验收单', en: 'Acceptance sheet for the box of {place}' },
+  'acceptance.title': { zh: '{place}综治中心主机验收单', en: 'Acceptance sheet for the box of {place}' },
   'acceptance.printed': { zh: '自检时间：{when}，打印人：{who}', en: 'Checked on {when}, printed by {who}' },
   'acceptance.address': { zh: '访问地址', en: 'Address' },
   'acceptance.machine': { zh: '硬件', en: 'Hardware' },

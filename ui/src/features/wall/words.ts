@@ -11,8 +11,8 @@ export const t = dictionary({
     en: 'Open /wall on the wall’s PC and type the six digits that it shows. A wall only reads, and can be removed at any time',
   },
   'screen.code': { zh: '大屏上的六位数字', en: 'The six digits on the wall' },
-  'screen.room': { zh: '挂在指挥室：显示值班姓名电话、险情文字和照片', en: 'In the command room: names, telephones, words and picture of an emergency' },
-  'screen.inRoom': { zh: '指挥室', en: 'Command room' },
+  'screen.room': { zh: '挂在值班室：显示值班姓名电话、险情文字和照片', en: 'In the command room: names, telephones, words and picture of an emergency' },
+  'screen.inRoom': { zh: '值班室', en: 'Command room' },
   'admin.noDisplays': { zh: '还没有大屏', en: 'No walls yet' },
   'screen.about': { zh: '大屏参数', en: 'About the wall' },
   'screen.address': { zh: '只准从这个地址打开（选填）', en: 'Opens from this address only (optional)' },
@@ -142,10 +142,10 @@ export const t = dictionary({
   },
   'admin.baseMap': { zh: '离线底图', en: 'Base map' },
   'admin.baseMapHint': {
-    zh: '本单位有权使用的 PMTiles 图片瓦片（不超过 1 GB），显示在大屏地图下面，随备份保存。对外展示的地图须有审图号，写在文件的 attribution 中即可显示。也可用命令 fengqiao import map 导入。',
+    zh: '本单位有权使用的地图文件（不超过 1 GB，格式见手册），显示在大屏地图下面，随备份保存。对外展示的地图须有审图号，写在文件的 attribution 中即可显示。也可用命令 fengqiao import map 导入。',
     en:
-      'PMTiles of images that your organisation may use (up to 1 GB), shown below the map of walls and kept in backups. A ' +
-      'map shown to the public needs a review number: what stands under attribution in the file is shown. The command ' +
+      'A map file that your organisation may use (up to 1 GB; the manual gives the format), shown below the map of walls and kept ' +
+      'in backups. A map shown to the public needs a review number: what stands under attribution in the file is shown. The command ' +
       'fengqiao import map takes it too.',
   },
   'admin.baseMapHave': { zh: '{size}，{time} 导入', en: '{size}, imported {time}' },

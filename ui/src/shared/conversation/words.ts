@@ -25,7 +25,7 @@ export const t = dictionary({
   },
   'withdraw.do': { zh: '确认撤回', en: 'Withdraw it' },
   'scene.ask': {
-    zh: '指挥室大屏将显示下面的内容，参观的人也看得到。有不宜示人的，请先更正或撤回。',
+    zh: '值班室大屏将显示下面的内容，参观的人也看得到。有不宜示人的，请先更正或撤回。',
     en: 'The command room’s wall will show this, also to visitors. First correct or withdraw what they should not see.',
   },
   'scene.photo': { zh: '现场照片', en: 'Photo of the scene' },

@@ -11,11 +11,30 @@ const rewordings = new Map([
   ['修改机构', '修改单位'],
   ['撤销机构', '撤销单位'],
   ['恢复机构', '恢复单位'],
+  ['上报指挥室', '上报值班室'],
+  ['办结待核实', '待核实'],
+  ['当场办结登记', '当场处理登记'],
+  ['已结案', '已办结'],
+  ['自动结案', '自动办结'],
   ['激化风险报公安', '上报激化风险'],
   ['已报公安', '已上报激化风险'],
 ])
 
-export const reworded = (title: string): string => rewordings.get(title) ?? title
+// The same where several steps or states have one Chinese title. The English title tells them apart.
+const shared = [
+  ['办结', 'Resolve', '报结果'],
+  ['当场办结', 'Resolve on the spot', '当场处理'],
+  ['当场办结', 'Resolved on the spot', '已当场处理'],
+  ['核实通过', 'Verify', '核实结果'],
+  ['核实通过', 'Verified', '待办结'],
+  ['结案', 'Close', '办结'],
+]
+
+interface Title { zh: string; en: string }
+
+const lookUp = (table: string[][], title: Title): string | undefined => table.find(([zh, en]) => zh === title.zh && en === title.en)?.[2]
+
+export const reworded = (title: Title): string => lookUp(shared, title) ?? rewordings.get(title.zh) ?? title.zh
 
 // The same for English titles of steps. The Chinese title tells equal English ones apart.
 const english = [
@@ -48,5 +67,4 @@ const english = [
   ['已报公安', 'Reported to the police', 'Risk of violence reported'],
 ]
 
-export const rewordedEnglish = (title: { zh: string; en: string }): string =>
-  english.find(([zh, en]) => zh === title.zh && en === title.en)?.[2] ?? title.en
+export const rewordedEnglish = (title: Title): string => lookUp(english, title) ?? title.en

@@ -1,5 +1,5 @@
 export default {
-  'app.name': '综合指挥中心',
+  'app.name': '综治中心',
   'app.trial': '演练副本',
   'app.demo': '演示系统：人物和事项均为虚构',
   'mark.and': '、',

@@ -138,7 +138,7 @@ export default {
   'wall.flow.0': '受理',
   'wall.flow.1': '达成协议',
   'wall.flow.2': '已履行',
-  'wall.rates.onTime': '环节按期率',
+  'wall.rates.onTime': '按期率',
   'wall.duty.desk': '值班室',
   'wall.roster.none': '还没有排班',
   'wall.forces.title': '可用力量',

@@ -26,7 +26,7 @@ profiles:
     rules:
       default: {limit: 30m, warn: 60%, yellow: 80%, red: 100%}
   - id: event_closing
-    title: {zh: 评价期满自动结案, en: Closes when nobody objects}
+    title: {zh: 评价期满自动办结, en: Closes when nobody objects}
     source: 县级运行规则（默认值）
     rules:
       default: {limit: 7d, warn: 60%, yellow: 90%, red: 100%}

@@ -826,7 +826,7 @@ steps:
     where: [assigned, committee, custodian]
     note: required
   - id: close
-    title: {zh: 结案, en: Close}
+    title: {zh: 结案, en: Close the case}
     effect: move
     from: [performed, breached, confirmed, confirmation_refused, failed, terminated, withdrawn, rejected]
     to: closed

@@ -30,7 +30,7 @@
     - text: 现将“{title}”（{$number}）交由你单位办理。该事项属{type}，紧急程度为{urgency}，发生于{village}{place}。请按时限签收、办理并反馈结果；不属于你单位职责的，请在一个工作日内说明理由退回。
     - value: content
     - clocks: true
-    - seal: "{$organisation}综合指挥室"
+    - seal: "{$organisation}综治中心"
     - sign: [签收人, 签收时间]
 - id: incident_sheet
   title: {zh: 应急处置记录, en: Incident record}
@@ -52,7 +52,7 @@
     - text: 你单位承办的“{title}”（{$number}）现处于“{$state}”，办理时限情况如下。请立即采取措施，并在收到本通知后书面反馈办理进展和未按期办结的原因。
     - clocks: true
     - cards: true
-    - seal: "{$organisation}综合指挥室"
+    - seal: "{$organisation}综治中心"
     - sign: [签收人, 签收时间]
 
 - id: hazard_notice
