@@ -497,6 +497,8 @@ type Check struct {
 	Title string `json:"title"`
 	OK    bool   `json:"ok"`
 	Text  string `json:"text"`
+	// Notice marks a check that passes, of something that the office chose and an inspection would fault.
+	Notice bool `json:"notice,omitempty"`
 }
 
 // Health is how the box is.

@@ -350,6 +350,25 @@ func TestDutiesStayApart(t *testing.T) {
 			t.Errorf("%s: grant %v %s", name, v.Code, v.Reason)
 		}
 	}
+	sole := []string{at(domain.RoleSystemAdmin, town), at(domain.RoleSecurityAdmin, town), at(domain.RoleAuditAdmin, town)}
+	for name, c := range map[string]struct {
+		level  uint16
+		grants []string
+		fine   bool
+	}{
+		"all three":              {domain.LevelSoleAdmin, sole, true},
+		"and the desk":           {domain.LevelSoleAdmin, append(sole[:3:3], at(domain.RoleDutyOfficer, town)), true},
+		"and leading":            {domain.LevelSoleAdmin, append(sole[:3:3], at(domain.RoleLeader, town)), false},
+		"two and the desk":       {domain.LevelSoleAdmin, append(sole[:2:2], at(domain.RoleDutyOfficer, town)), false},
+		"all three, level below": {domain.LevelSoleAdmin - 1, sole, false},
+	} {
+		w := newWorld(t)
+		op := walk(t, w, "account").op("create", security, open{"username": "li", "grants": c.grants}, "name")
+		op.Level = c.level
+		if _, v := domain.Fold(nil, op, w); (v.Code == envelope.Applied) != c.fine {
+			t.Errorf("%s: %v %s", name, v.Code, v.Reason)
+		}
+	}
 	w := newWorld(t)
 	k := made(w)
 	own := security

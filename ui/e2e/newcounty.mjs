@@ -19,9 +19,7 @@ async function found(p, url, box, nameOffice) {
   await button(p, '下一步').click()
   await nameOffice()
   await button(p, '下一步').click()
-  await p.getByText('本机自带时钟').click()
-  await p.getByText('我已核对').click()
-  await button(p, '下一步').click()
+  await p.getByText('三个人，互相制约').click()
   for (let i = 0; i < 3; i++) {
     await p.getByLabel('用户名').nth(i).fill(`admin${i}`)
     await p.getByLabel('姓名').nth(i).fill(`管理员${i}`)

@@ -32,16 +32,16 @@ func (b *Box) Checklist(county api.County, lang string) (api.Checklist, error) {
 			ID: id, Done: done, Title: title.In(lang), Text: text.In(lang), Role: role, Who: b.Lookup.RoleName(role, lang), Page: page,
 		})
 	}
-	const system, organisations = domain.RoleSystemAdmin, "admin/organisations"
+	const system, start, organisations = domain.RoleSystemAdmin, "start", "admin/organisations"
 	say := health.Say
 	if b.Lookup.IsCounty(own) {
 		add("divisions", len(units[domain.LevelTownship]) > 0, system, "admin/county", say("乡镇", "Townships"),
 			say("建立县级联网，填写乡镇的名称和代码，给它开入网码。",
 				"Make the county, then enter a township's name and code to give it a token."))
 	} else {
-		add("divisions", len(units[domain.LevelVillage]) > 0, system, organisations, say("村（社区）", "Villages"),
-			say("逐个添加即可，有区划表也可以导入。", "Add them one by one, or import a list of divisions if you have one."))
-		add("stations", len(units[domain.LevelStation]) > 0, system, organisations, say("站所", "Stations"),
+		add("divisions", len(units[domain.LevelVillage]) > 0, system, start, say("村（社区）", "Villages"),
+			say("传上现成的表格，或在“组织机构”里逐个添加。", "Upload the office's sheet, or add them under Organisations."))
+		add("stations", len(units[domain.LevelStation]) > 0, system, start, say("站所", "Stations"),
 			say("建立派出所、司法所等，事件才能派给它们。", "Add the police station, the justice office and others, so that events can be sent to them."))
 		add("committee", len(units[domain.LevelCommittee]) > 0, system, organisations, say("调解委员会", "Mediation committee"),
 			say("没有调委会就不能登记调解案件。", "Add one, since no mediation case can be entered without it."))
@@ -49,7 +49,8 @@ func (b *Box) Checklist(county api.County, lang string) (api.Checklist, error) {
 	phones, whose := phonesMissing(p, own, units[domain.LevelStation])
 	add("telephones", phones == 0, system, organisations, say("公开电话", "Public telephones"), whose)
 	add("people", staffed(p, own, domain.RoleDutyOfficer) && staffed(p, own, domain.RoleLeader), domain.RoleSecurityAdmin, "admin/accounts",
-		say("人员", "People"), say("至少为一名值班员和一名领导建立账号。", "Add accounts for at least a duty officer and a leader."))
+		say("人员", "People"), say("至少给一名值班员和一名领导开通账号，审批要两个人。",
+			"Give a duty officer and a leader a login, since approvals take two people."))
 	add("roster", lastShift != nil && lastShift.Int("end") > now, domain.RoleDutyOfficer, "duty/roster", say("排班", "Roster"),
 		say("排好今后几天的班，告警才知道找谁。", "Plan the coming shifts, so that the box knows who is on duty."))
 	add("holidays", holidays, system, "admin/calendar", say("%d 年节假日", "Holidays of %d", year),

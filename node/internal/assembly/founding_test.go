@@ -32,6 +32,36 @@ func wizard(b *testBox, organisation string) api.SetupInput {
 	return in
 }
 
+func TestFoundingWithASoleAdministrator(t *testing.T) {
+	t.Parallel()
+	b := unfounded(t)
+	in := wizard(b, township)
+	if err := b.CheckSetup(api.SetupCheck{Code: "WRONG"}); !errors.Is(err, errs.ErrSetupCode) {
+		t.Errorf("a wrong code: %v", err)
+	}
+	if err := b.CheckSetup(api.SetupCheck{Code: in.Code, Organisation: "3306811", Name: in.Name}); !fixture.RefusedAs(err, "organisation: bad_code") {
+		t.Errorf("a short division code: %v", err)
+	}
+	fixture.Must(t, b.CheckSetup(api.SetupCheck{Code: in.Code, Organisation: township, Name: in.Name, TimeSource: "own"}))
+	in.Admins = in.Admins[:1]
+	if _, err := b.FoundFrom(t.Context(), in); !fixture.RefusedAs(err, "admins: three_admins") {
+		t.Fatalf("only a system administrator: %v", err)
+	}
+	in.Admins[0].Role, in.Admins[0].Desk, in.OlderCounty = "sole_admin", true, true
+	if _, err := b.FoundFrom(t.Context(), in); !fixture.RefusedAs(err, "admins: newer_rules") {
+		t.Fatalf("for a county that cannot read it: %v", err)
+	}
+	in.OlderCounty = false
+	_, err := b.FoundFrom(t.Context(), in)
+	fixture.Must(t, err)
+	b.close()
+	b.open()
+	c, active := b.System.People.CallerByName(in.Admins[0].Username)
+	if !active || b.Ledger.SetupNeeded() || !domain.IsSoleAdmin(c.Grants) || !domain.DoesCasework(c.Grants) {
+		t.Errorf("after a restart the administrator has %v", c.Grants)
+	}
+}
+
 // TestFoundingCutOff: a crash between the keys and the administrators
 // leaves a wizard that goes on for the same organisation, and a sheet that
 // fits.

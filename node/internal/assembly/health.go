@@ -21,7 +21,7 @@ func (b *Box) Readiness(lang string) []api.Check {
 	lines := b.healthLines()
 	out := make([]api.Check, len(lines))
 	for i, l := range lines {
-		out[i] = api.Check{Name: l.Name, Title: l.Title.In(lang), OK: l.OK, Text: l.Text.In(lang)}
+		out[i] = api.Check{Name: l.Name, Title: l.Title.In(lang), OK: l.OK, Notice: l.Notice, Text: l.Text.In(lang)}
 	}
 	return out
 }

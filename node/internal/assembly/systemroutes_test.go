@@ -28,7 +28,8 @@ var systemRoutes = map[string]struct {
 	"people": {func(core *view.Views) { people.New(core) }, `
 		listAccounts createAccount setGrants disableAccount enableAccount unlockAccount signOutAccount passwordAccount proposeUsername
 		amendAccount getSlipAddress getSignInWays putSignInWays trySignIn getSignInRules putSignInRules getSecondFactor
-		beginSecondFactor confirmSecondFactor renewRecoveryCodes endSecondFactor resetSecondFactor getCountySignIn switchCountySignIn`},
+		beginSecondFactor confirmSecondFactor renewRecoveryCodes endSecondFactor resetSecondFactor getCountySignIn switchCountySignIn
+		listAccountChanges readAccountChanges`},
 	"search": {func(core *view.Views) { search.New(core) }, `
 		search searchFor listDuplicates findSimilar listSimilarCases rebuildIndex`},
 	"upkeep": {func(core *view.Views) { upkeep.New(core) }, `

@@ -4,6 +4,7 @@ import { useRouter } from 'vue-router'
 import enElement from 'element-plus/es/locale/lang/en'
 import zhElement from 'element-plus/es/locale/lang/zh-cn'
 import StepLayer from '../forms/StepLayer.vue'
+import { mustStart } from '../shared/admin/start'
 import { useApp } from '../shared/app'
 import { askEarly } from '../shared/early'
 import { lang, t } from '../shared/i18n'
@@ -40,8 +41,10 @@ useLock()
 useTitle()
 const { ready, problem, start } = useApp(refresh, async () => {
   if (!session.onlyAdmin && router.options.history.location === '/') askEarly()
+  const atRoot = router.options.history.location === '/'
   await router.isReady()
-  if (router.currentRoute.value.path === '/') await router.replace(homeOf(session))
+  if (atRoot && (await mustStart(session))) await router.replace('/start')
+  else if (router.currentRoute.value.path === '/') await router.replace(homeOf(session))
   preload(routes)
 })
 useSound(() => ready.value)

@@ -8,6 +8,7 @@ import RestoreSteps from './RestoreSteps.vue'
 
 defineProps<{ sheet: Sheet }>()
 const printed = defineModel<boolean>('printed', { required: true })
+defineEmits<{ enter: [] }>()
 // Shown once: a slip of the hand must not close the only copy.
 const keep = (e: BeforeUnloadEvent) => {
   if (printed.value) return
@@ -58,8 +59,8 @@ function print() {
       <p class="sealed">{{ t('setup.sealed') }} <span /> <span /></p>
     </section>
     <p class="row noprint after">
-      <button type="button" class="btn main" @click="print">{{ t('setup.print') }}</button>
-      <a v-if="printed" href="/app">{{ t('setup.done') }}</a>
+      <button type="button" class="btn" :class="{ main: !printed }" @click="print">{{ t('setup.print') }}</button>
+      <button v-if="printed" type="button" class="btn main" @click="$emit('enter')">{{ t('setup.done') }}</button>
     </p>
   </div>
 </template>

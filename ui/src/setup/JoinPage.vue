@@ -3,23 +3,19 @@
 import { computed, ref } from 'vue'
 import { api, fieldErrors, newKey } from '../shared/api'
 import { useTask } from '../shared/resource'
-import type { components } from '../shared/schema'
 import type { Sheet } from '../shared/types'
+import { adminsOf, complete, type Admins } from './admins'
 import StepAdmins from './StepAdmins.vue'
 import { t } from './words'
 
-const admins = defineModel<components['schemas']['SetupAdmin'][]>('admins', { required: true })
-const secondFactor = defineModel<boolean>('secondFactor', { required: true })
+const admins = defineModel<Admins>('admins', { required: true })
 const emit = defineEmits<{ founded: [sheet: Sheet] }>()
 const code = ref('')
 const token = ref('')
 const errors = ref<Record<string, string>>({})
 const { busy, problem, run } = useTask()
 
-const filled = computed(() =>
-  code.value.trim().length >= 4 && !!token.value.trim() &&
-  admins.value.every((a) => a.username.length >= 3 && a.name.trim() && a.password.length >= 8),
-)
+const filled = computed(() => code.value.trim().length >= 4 && !!token.value.trim() && complete(admins.value))
 const found = () => run(async () => {
   if (!filled.value) return
   errors.value = {}
@@ -31,8 +27,7 @@ const found = () => run(async () => {
         name: invited.organisation, // The county's record replaces it when the box has joined.
         token: token.value,
         code: code.value,
-        admins: admins.value,
-        second_factor: secondFactor.value,
+        ...adminsOf(admins.value),
       },
       key: newKey(),
       anonymous: true,
@@ -60,7 +55,7 @@ const found = () => run(async () => {
       </el-form-item>
     </div>
     <h2>{{ t('setup.admins') }}</h2>
-    <StepAdmins v-model="admins" v-model:second-factor="secondFactor" :errors="errors" />
+    <StepAdmins v-model="admins" :errors="errors" />
     <p v-if="problem" class="error" role="alert">{{ problem }}</p>
     <footer class="row">
       <span class="grow" />

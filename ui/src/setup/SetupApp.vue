@@ -1,15 +1,16 @@
 <script setup lang="ts">
-// The first run: code of the terminal, organisation, time, three
+// The first run: code of the terminal, organisation, the time if it is in doubt, and the
 // administrators; then the emergency sheet, shown once, to print.
 import { computed, ref } from 'vue'
 import LoadState from '../kit/LoadState.vue'
 import TabBar from '../kit/TabBar.vue'
-import { api, fieldErrors, newKey, sentence } from '../shared/api'
+import { api, ApiError, fieldErrors, newKey, sentence } from '../shared/api'
 import { lang, otherLang } from '../shared/i18n'
-import { setServerTime } from '../shared/live'
+import { now, setServerTime } from '../shared/live'
 import { manual } from '../shared/manual'
 import { useResource } from '../shared/resource'
 import type { Sheet } from '../shared/types'
+import { adminsOf, complete, newAdmins } from './admins'
 import EmergencySheet from './EmergencySheet.vue'
 import JoinPage from './JoinPage.vue'
 import JoinProgress from './JoinProgress.vue'
@@ -35,65 +36,82 @@ function foundedToJoin(made: Sheet) {
   sheet.value = made
   window.scrollTo(0, 0) // The button was at the foot of a long page.
 }
-const at = ref(0)
 const problem = ref('')
 const errors = ref<Record<string, string>>({})
 const sheet = ref<Sheet | null>(null)
 const printed = ref(false)
 const busy = ref(false)
 const countyDigits = 6 // of a county's code: its own box makes the county, in administration
-const roles = ['system_admin', 'security_admin', 'audit_admin'] as const
+const admins = ref(newAdmins())
 const form = ref({
   code: '',
   organisation: '',
   name: '',
   county_name: '',
   older_county: false,
-  second_factor: true,
   time_checked: false,
   time_source: '' as '' | 'ntp' | 'own',
   time_server: '',
-  admins: roles.map((role) => ({ role, username: '', name: '', password: '' })),
 })
 
-const filled = computed(() => [
-  form.value.code.trim().length >= 4,
-  /^(\d{6}|\d{9})$/.test(form.value.organisation) && (!!state.value?.organisations.length || !!form.value.name.trim()),
-  form.value.time_checked && (form.value.time_source === 'own' || (form.value.time_source === 'ntp' && !!form.value.time_server.trim())),
-  form.value.admins.every((a) => a.username.length >= 3 && a.name.trim() && a.password.length >= 8),
-])
-const last = computed(() => filled.value.length - 1)
-/** stepOf tells on which step a field is, to go back to what is wrong. */
-function stepOf(field: string): number {
-  if (field.startsWith('admins')) return 3
-  if (field.startsWith('time_')) return 2
-  return field === 'code' ? 0 : 1
+const titles = { code: 'setup.code', organisation: 'admin.organisation', clock: 'setup.clock', admins: 'setup.admins' } as const
+type Step = keyof typeof titles
+const at = ref<Step>('code')
+const near = 60_000 // ms by which two clocks may differ and still confirm each other
+const wantsClock = ref(false)
+/** Nobody is asked about a clock that this PC's confirms. */
+const asksClock = computed(() => wantsClock.value || (!!state.value && (!state.value.clock_ok || Math.abs(now() - Date.now()) > near)))
+const steps = computed(() => (Object.keys(titles) as Step[]).filter((step) => step !== 'clock' || asksClock.value))
+const index = computed(() => steps.value.indexOf(at.value))
+const filled = computed(() => ({
+  code: form.value.code.trim().length >= 4,
+  organisation: !!form.value.organisation && (!!state.value?.organisations.length || !!form.value.name.trim()),
+  clock: form.value.time_checked && (form.value.time_source === 'own' || !!(form.value.time_source && form.value.time_server.trim())),
+  admins: complete(admins.value),
+}))
+function stepOf(field: string): Step {
+  if (field.startsWith('admins')) return 'admins'
+  if (field.startsWith('time_')) return 'clock'
+  return field === 'code' ? 'code' : 'organisation'
+}
+
+/** The box checks each step before the next one is shown. */
+async function advance() {
+  const { code, organisation, name, ...rest } = form.value
+  const time = { time_source: (asksClock.value && rest.time_source) || 'own', time_server: rest.time_server.trim() } as const
+  if (at.value === 'admins') {
+    const checked = { time_checked: !asksClock.value || rest.time_checked, browser_time: Date.now() }
+    const body = { ...form.value, ...time, ...checked, ...adminsOf(admins.value) }
+    sheet.value = await api.post('/setup', { body, key: newKey(), anonymous: true })
+    return
+  }
+  const body = { code, ...(at.value === 'organisation' && { organisation, name }), ...(at.value === 'clock' && time) }
+  await api.post('/setup/check', { body, key: newKey(), anonymous: true })
+  wantsClock.value = asksClock.value // The step stays once the clock has been set.
+  at.value = steps.value[index.value + 1]
 }
 async function next() {
-  if (!filled.value[at.value]) return
-  if (at.value < last.value) at.value++
-  else await found()
-}
-async function found() {
-  const { time_source, ...rest } = form.value
-  if (!time_source) return
+  if (!filled.value[at.value] || busy.value) return
   busy.value = true
   problem.value = ''
   errors.value = {}
   try {
-    sheet.value = await api.post('/setup', {
-      body: { ...rest, time_source, time_server: rest.time_server.trim(), browser_time: Date.now() },
-      key: newKey(),
-      anonymous: true,
-    })
+    await advance()
   } catch (e) {
-    problem.value = sentence(e)
-    errors.value = fieldErrors(e)
+    errors.value = e instanceof ApiError && e.problem.code === 'bad_setup_code' ? { code: sentence(e) } : fieldErrors(e)
     const wrong = Object.keys(errors.value)[0]
+    if (wrong !== 'code') problem.value = sentence(e)
     if (wrong) at.value = stepOf(wrong)
+    wantsClock.value ||= at.value === 'clock'
   } finally {
     busy.value = false
   }
+}
+const first = computed(() => adminsOf(admins.value).admins[0])
+/** Signs the first administrator in. If that is refused, the console asks for the sign-in itself and says why. */
+function enter() {
+  const { username, password } = first.value
+  void Promise.allSettled([api.post('/session', { body: { username, password }, anonymous: true })]).then(() => location.assign('/app'))
 }
 </script>
 
@@ -108,11 +126,9 @@ async function found() {
     <TabBar v-if="state?.needed && !sheet" v-model="way" class="ways" :tabs="ways" :label="t('first.way')" />
     <template v-if="sheet">
       <JoinProgress v-if="way === 'join'" v-model:name="sheet.name" />
-      <EmergencySheet v-model:printed="printed" :sheet="sheet" />
+      <EmergencySheet v-model:printed="printed" :sheet="sheet" @enter="enter" />
       <StepCounty
-        v-if="printed && way !== 'join' && form.organisation.length > countyDigits"
-        :username="form.admins[0].username"
-        :password="form.admins[0].password"
+        v-if="printed && way !== 'join' && form.organisation.length > countyDigits" :username="first.username" :password="first.password"
       />
     </template>
     <section v-else-if="away" class="card">
@@ -122,30 +138,28 @@ async function found() {
     <LoadState v-else-if="!state" problem="" />
     <section v-else-if="!state.needed" class="card">{{ t('setup.already') }} <a href="/app">{{ t('sign.in') }}</a></section>
     <RestorePage v-else-if="way === 'restore'" />
-    <JoinPage v-else-if="way === 'join'" v-model:admins="form.admins" v-model:second-factor="form.second_factor" @founded="foundedToJoin" />
+    <JoinPage v-else-if="way === 'join'" v-model:admins="admins" @founded="foundedToJoin" />
     <el-form v-else label-position="top" class="card wizard" @submit.prevent="next">
-      <el-steps :active="at" finish-status="success" align-center>
-        <el-step :title="t('setup.code')" />
-        <el-step :title="t('admin.organisation')" />
-        <el-step :title="t('setup.clock')" />
-        <el-step :title="t('setup.admins')" />
+      <el-steps :active="index" finish-status="success" align-center>
+        <el-step v-for="step in steps" :key="step" :title="t(titles[step])" />
       </el-steps>
       <div class="body">
-        <el-form-item v-if="at === 0" :label="t('setup.code')" label-for="s-code" required :error="errors.code">
-          <el-input id="s-code" v-model="form.code" size="large" autocomplete="off" maxlength="16" />
+        <el-form-item v-if="at === 'code'" :label="t('setup.code')" label-for="s-code" required :error="errors.code">
+          <el-input id="s-code" v-model="form.code" autofocus size="large" autocomplete="off" maxlength="16" />
           <p class="soft">{{ t('setup.codeHint') }}</p>
         </el-form-item>
         <StepOrganisation
-          v-else-if="at === 1"
+          v-else-if="at === 'organisation'"
           v-model:organisation="form.organisation"
           v-model:name="form.name"
           v-model:county="form.county_name"
           v-model:older="form.older_county"
+          v-model:clock="wantsClock"
           :known="state.organisations"
           :errors="errors"
         />
         <StepClock
-          v-else-if="at === 2"
+          v-else-if="at === 'clock'"
           v-model:checked="form.time_checked"
           v-model:source="form.time_source"
           v-model:server="form.time_server"
@@ -154,14 +168,14 @@ async function found() {
           :errors="errors"
           @again="load"
         />
-        <StepAdmins v-else v-model="form.admins" v-model:second-factor="form.second_factor" :errors="errors" />
+        <StepAdmins v-else v-model="admins" :errors="errors" />
       </div>
       <p v-if="problem" class="error" role="alert">{{ problem }}</p>
       <footer class="row">
-        <button v-if="at > 0" type="button" class="btn" @click="at--">{{ t('setup.back') }}</button>
+        <button v-if="index > 0" type="button" class="btn" @click="at = steps[index - 1]">{{ t('setup.back') }}</button>
         <span class="grow" />
         <button type="submit" class="btn main" :disabled="!filled[at] || busy">
-          {{ t(at === last ? 'setup.found' : 'setup.next') }}
+          {{ t(at === 'admins' ? 'setup.found' : 'setup.next') }}
         </button>
       </footer>
     </el-form>

@@ -1,29 +1,34 @@
 <script setup lang="ts">
-// Three administrators, three persons: none of them works on matters.
+// Asks whether one person or three administer the box, and who.
+import { computed } from 'vue'
 import type { Key } from '../shared/i18n'
+import { repeats, type Admins } from './admins'
 import { t } from './words'
 
-interface Admin {
-  role: 'system_admin' | 'security_admin' | 'audit_admin'
-  username: string
-  name: string
-  password: string
-}
 defineProps<{ errors: Record<string, string> }>()
-const admins = defineModel<Admin[]>({ required: true })
-const secondFactor = defineModel<boolean>('secondFactor', { required: true })
+const admins = defineModel<Admins>({ required: true })
+const people = computed(() => admins.value.people.slice(0, admins.value.sole ? 1 : undefined))
 </script>
 
 <template>
   <div class="admins">
-    <p class="note">{{ t('setup.adminsHint') }}</p>
-    <fieldset v-for="(a, i) in admins" :key="a.role">
-      <legend>{{ t(`setup.${a.role}` as Key) }}</legend>
+    <el-form-item :label="t('admins.howMany')" :error="errors.admins">
+      <el-radio-group v-model="admins.sole">
+        <el-radio :value="true">{{ t('admins.one') }}</el-radio>
+        <el-radio :value="false">{{ t('admins.three') }}</el-radio>
+      </el-radio-group>
+    </el-form-item>
+    <p class="note">{{ t(admins.sole ? 'admins.oneHint' : 'setup.adminsHint') }}</p>
+    <fieldset v-for="(a, i) in people" :key="a.role">
+      <legend>{{ admins.sole ? t('setup.admins') : t(`setup.${a.role}` as Key) }}</legend>
       <div class="three">
         <el-form-item :label="t('sign.user')" :label-for="`a-user-${i}`" required :error="errors[`admins/${i}/username`]">
-          <el-input :id="`a-user-${i}`" v-model="a.username" maxlength="32" autocomplete="off" />
+          <el-input :id="`a-user-${i}`" v-model="a.username" :placeholder="t('admins.userHint')" maxlength="32" autocomplete="off" />
         </el-form-item>
-        <el-form-item :label="t('sign.name')" :label-for="`a-name-${i}`" required :error="errors[`admins/${i}/name`]">
+        <el-form-item
+          :label="t('sign.name')" :label-for="`a-name-${i}`" required
+          :error="repeats(admins, i) ? t('admins.samePerson') : errors[`admins/${i}/name`]"
+        >
           <el-input :id="`a-name-${i}`" v-model="a.name" maxlength="60" />
         </el-form-item>
         <el-form-item :label="t('sign.password')" :label-for="`a-password-${i}`" required :error="errors[`admins/${i}/password`]">
@@ -39,8 +44,12 @@ const secondFactor = defineModel<boolean>('secondFactor', { required: true })
       </div>
     </fieldset>
     <p class="soft small">{{ t('setup.passwordHint') }}</p>
-    <div>
-      <label><input v-model="secondFactor" type="checkbox"> {{ t('first.factor') }}</label>
+    <div v-if="admins.sole">
+      <label><input v-model="admins.desk" type="checkbox"> {{ t('admins.desk') }}</label>
+      <p class="soft small">{{ t('admins.oneFactor') }}</p>
+    </div>
+    <div v-else>
+      <label><input v-model="admins.secondFactor" type="checkbox"> {{ t('first.factor') }}</label>
       <p class="soft small">{{ t('first.factorHint') }}</p>
     </div>
   </div>

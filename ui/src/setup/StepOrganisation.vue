@@ -10,6 +10,7 @@ const organisation = defineModel<string>('organisation', { required: true })
 const name = defineModel<string>('name', { required: true })
 const county = defineModel<string>('county', { required: true })
 const older = defineModel<boolean>('older', { required: true })
+const clock = defineModel<boolean>('clock', { required: true })
 const digits = { township: 9, county: 6 }
 const begun = organisation.value || (props.known.length === 1 ? props.known[0].code : '')
 const level = ref<keyof typeof digits>(begun.length === digits.county ? 'county' : 'township')
@@ -22,6 +23,8 @@ const code = ref(organisation.value)
 watch(level, () => (code.value = choices.value.length === 1 ? choices.value[0].value : ''))
 // The box tells a county by the length of its code, so the first six digits of a township's code must not pass.
 watch(code, (typed) => (organisation.value = typed.length === digits[level.value] ? typed.normalize('NFKC') : ''))
+const left = ref(false)
+const short = computed(() => (left.value && code.value && !organisation.value ? t('office.codeShort', { n: digits[level.value] }) : ''))
 </script>
 
 <template>
@@ -39,8 +42,8 @@ watch(code, (typed) => (organisation.value = typed.length === digits[level.value
       <el-form-item :label="t('setup.orgName')" label-for="s-name" required :error="errors.name">
         <el-input id="s-name" v-model="name" maxlength="60" :placeholder="t(`office.name.${level}`)" />
       </el-form-item>
-      <el-form-item :label="t('office.code', { n: digits[level] })" label-for="s-org" required :error="errors.organisation">
-        <el-input id="s-org" v-model="code" :maxlength="digits[level]" inputmode="numeric" />
+      <el-form-item :label="t('office.code', { n: digits[level] })" label-for="s-org" required :error="short || errors.organisation">
+        <el-input id="s-org" v-model="code" :maxlength="digits[level]" inputmode="numeric" @blur="left = true" />
         <p class="soft">{{ t('office.codeHint', { n: digits[level] }) }}</p>
       </el-form-item>
       <el-form-item v-if="level === 'township'" :label="t('setup.county')" label-for="s-county" :error="errors.county_name">
@@ -48,9 +51,10 @@ watch(code, (typed) => (organisation.value = typed.length === digits[level.value
       </el-form-item>
       <p class="note">{{ t(`office.later.${level}`) }}</p>
     </template>
-    <details :open="older">
+    <details :open="older || clock">
       <summary class="soft">{{ t('office.special') }}</summary>
       <el-checkbox v-model="older">{{ t('setup.olderCounty') }}</el-checkbox>
+      <el-checkbox v-model="clock">{{ t('office.clock') }}</el-checkbox>
     </details>
   </div>
 </template>

@@ -1,6 +1,21 @@
 import { dictionary } from '../shared/i18n'
 
 export const t = dictionary({
+  'admins.howMany': { zh: '这台机器由几个人管理', en: 'How many people administer this box?' },
+  'admins.one': { zh: '一个人', en: 'One' },
+  'admins.three': { zh: '三个人，互相制约', en: 'Three, who check one another' },
+  'admins.oneHint': {
+    zh: '一个账号管全部设置和人员。每次开通账号、更改角色、重置密码，领导都看得到。以后可以再分给三个人；要过等保三级的，请现在就选三个人。',
+    en: 'One login looks after all settings and people. Leaders see every account, role and password that it gives. ' +
+      'The duties can be separated later. Choose three now if you must pass 等保 level 3.',
+  },
+  'admins.desk': { zh: '这个人也当值班员，接电话、派事项', en: 'This person also works the desk, taking calls and dispatching' },
+  'admins.oneFactor': {
+    zh: '首次登录时要用手机上的验证器应用设置两步验证，请事先装好。',
+    en: 'The first sign-in sets up two-step verification with an authenticator app, so install one beforehand.',
+  },
+  'admins.userHint': { zh: '小写字母或数字', en: 'lower-case letters or digits' },
+  'admins.samePerson': { zh: '同一个人兼任的，请在上面选“一个人”', en: 'For the same person, choose One above.' },
   'first.factor': { zh: '三名管理员须使用两步验证（建议）', en: 'Require two-step verification of the three administrators (recommended)' },
   'first.factorHint': {
     zh: '各人首次登录时用手机上的验证器应用设置，请事先装好。安全管理员以后可在“登录方式”页更改。',
@@ -33,13 +48,15 @@ export const t = dictionary({
     en: 'The first {n} digits of the official code, which the office’s statistician knows. It cannot be changed later.',
   },
   'office.later.township': {
-    zh: '不需要区划表。各村（社区）登录后在“组织机构”页添加。',
-    en: 'You need no list of divisions. Add the villages under Organisations after signing in.',
+    zh: '不需要区划表。登录后把现成的村、站所和人员表格传上来即可。',
+    en: 'You need no list of divisions. After signing in, upload your own sheets of villages, stations and staff.',
   },
   'office.later.county': {
     zh: '不需要区划表。各乡镇在给它开入网码时添加。',
     en: 'You need no list of divisions. Add each township when you give it its token.',
   },
+  'office.codeShort': { zh: '请填满 {n} 位数字', en: 'Give all {n} digits.' },
+  'office.clock': { zh: '本机要向时间服务器核对时间', en: 'This box checks its clock against a time server' },
   'office.special': { zh: '其他情况', en: 'Special cases' },
   'restore.hint': {
     zh: '原来的机器坏了或丢了时用。需要一份备份和它的密钥封存单。原来的机器必须保持关机。',

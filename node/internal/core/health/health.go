@@ -15,6 +15,8 @@ type Check struct {
 	Title domain.Text
 	// Grave marks a failure that stops work, of a check whose other failures only warn.
 	Grave bool
+	// Notice marks a check that passes, of something that the office chose and an inspection would fault.
+	Notice bool
 }
 
 func Say(zh, en string, figures ...any) domain.Text {

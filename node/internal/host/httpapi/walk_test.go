@@ -359,9 +359,9 @@ func (w *world) walk(route string, roles []string) {
 }
 
 // open are the routes that ask for no session.
-var open = []string{"GET /box", "POST /session", "POST /session/break-glass", "GET /setup", "POST /setup", "POST /setup/clock", "POST /setup/check",
+var open = []string{"GET /box", "POST /session", "POST /session/break-glass", "GET /setup", "POST /setup", "POST /setup/clock",
 	"GET /session/provider", "GET /session/provider/return", "POST /wall/pairing", "POST /setup/token",
-	"POST /setup/backups", "POST /setup/upload", "POST /setup/restore", "POST /session/provider/code"}
+	"POST /setup/backups", "POST /setup/upload", "POST /setup/restore", "POST /session/provider/code", "POST /setup/check"}
 
 // TestLockedSession: it answers what opens it, what rings and what walls
 // show, and nothing else.

@@ -219,7 +219,7 @@ func (b *People) issueCodes(c *route.Call, acc *policy.Account, secret, action s
 		code := passwords.RecoveryCode()
 		out.Codes, f.Recovery = append(out.Codes, code), append(f.Recovery, passwords.CodeDigest(domain.NormalNumber(code), secret))
 	}
-	if err := b.keepFactor(c.Context, acc, f); err != nil {
+	if err := b.keepFactor(c.Context, acc, f, nil); err != nil {
 		return RecoveryCodes{}, err
 	}
 	return out, errors.Join(b.Views.Sessions.Change(c.Session, func(s *Session) { s.FactorDue = "" }),
@@ -239,7 +239,7 @@ func (b *People) endFactor(c *route.Call, none route.None) (route.None, error) {
 	case now.Required:
 		return none, errFactorRequired
 	}
-	if err := b.keepFactor(c.Context, acc, factor{}); err != nil {
+	if err := b.keepFactor(c.Context, acc, factor{}, nil); err != nil {
 		return none, err
 	}
 	return none, errors.Join(b.Views.Sessions.Change(c.Session, func(s *Session) { s.FactorDue = "" }),
@@ -262,7 +262,7 @@ func (b *People) ResetSecondFactor(ctx context.Context, c policy.Caller, id enve
 	}
 	b.factors.Lock()
 	defer b.factors.Unlock()
-	if err := b.keepFactor(ctx, acc, factor{}); err != nil {
+	if err := b.keepFactor(ctx, acc, factor{}, map[string]any{"reason": reasonReset}); err != nil {
 		return err
 	}
 	return errors.Join(b.forgiveCodes(id), b.Views.Sessions.EndOf(id, ""),

@@ -89,14 +89,17 @@ func (b *People) openJSON(r *domain.Record, field string, into any) error {
 	return json.Unmarshal([]byte(text), into)
 }
 
+// reasonReset marks the step by which somebody else removes a person's second factor.
+const reasonReset = "forgotten"
+
 // keepFactor leaves the password as it is. The caller holds b.factors.
-func (b *People) keepFactor(ctx context.Context, acc *policy.Account, f factor) error {
+func (b *People) keepFactor(ctx context.Context, acc *policy.Account, f factor, inputs map[string]any) error {
 	text, err := json.Marshal(f)
 	if err != nil {
 		return err
 	}
 	_, err = b.Matters.Step(ctx, b.Ledger.SystemCaller(acc.Tenant), acc.ID, "set_password", "",
-		matter.Input{Fields: map[string]any{records.FieldSecondFactor: string(text)}})
+		matter.Input{Fields: map[string]any{records.FieldSecondFactor: string(text)}, Inputs: inputs})
 	return err
 }
 
@@ -153,7 +156,7 @@ func (b *People) spendRecoveryCode(ctx context.Context, acc *policy.Account, f f
 	}
 	b.Guard.clear(visit)
 	f.Recovery = slices.Delete(f.Recovery, at, at+1)
-	return b.keepFactor(ctx, acc, f)
+	return b.keepFactor(ctx, acc, f, nil)
 }
 
 func recoveryVisits(id envelope.RecordID) string { return "recovery\x00" + id.String() }

@@ -31,6 +31,8 @@ type People struct {
 	factors sync.Mutex // orders the uses and changes of second factors, so that no code counts twice
 
 	sheet sheet
+
+	accountHistory atomic.Pointer[accountHistory]
 }
 
 // New stands on the layer below, and adds its work there.
@@ -50,6 +52,7 @@ func (b *People) prepare() {
 	b.Views.Routes = append(b.Views.Routes, b.factorRoutes()...)
 	b.Views.ViewHooks.Revivable = append(b.Views.ViewHooks.Revivable, view.Revivable{ID: "second_factors", List: b.revivedFactors})
 	b.prepareSheet()
+	b.prepareOversight()
 	b.Ledger.Added.Jobs.Add(jobs.Job{Name: "sign_in.rules", Every: time.Minute, Run: b.storeFoundingRules})
 	b.countySignIn = b.Views.Shared.Add(b.countyWays())
 	b.Views.Routes = append(b.Views.Routes, b.countySignIn.Routes()...)

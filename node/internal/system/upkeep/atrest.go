@@ -19,7 +19,8 @@ func (b *Upkeep) atRestLines() []health.Check {
 			"It cannot be read now, so the box would not start again. Plug its drive back in, "+
 				"or have a technician run \"fengqiao key move\" while the box still runs")
 	}
-	return []health.Check{{Name: "disk_encryption", OK: true, Text: encryptionTexts[diskspace.EncryptionBelow(b.Ledger.Opts.Dir)]}, key}
+	disk := diskspace.EncryptionBelow(b.Ledger.Opts.Dir)
+	return []health.Check{{Name: "disk_encryption", OK: true, Notice: disk != diskspace.Encrypted, Text: encryptionTexts[disk]}, key}
 }
 
 var encryptionTexts = map[diskspace.Encryption]domain.Text{

@@ -191,7 +191,10 @@ export const t = dictionary({
     en: 'What the county has not received yet never counts, and this box can never come back.',
   },
   'county.type': { zh: '请输入“{name}”确认', en: 'Type “{name}” to confirm' },
-  'county.second': { zh: '须有另一位安全管理员在场同意', en: 'Another person, a security administrator, agrees here' },
+  'county.second': {
+    zh: '须有另一位安全管理员在场同意（一人管理时由领导同意）',
+    en: 'Another person agrees here: a security administrator, or a leader if you administer alone',
+  },
   'deed.promote': { zh: '给表决权', en: 'Let it vote' },
   'deed.demote': { zh: '取消表决权', en: 'Take its vote' },
   'deed.lead': { zh: '交给它牵头', en: 'Let it lead' },

@@ -2,6 +2,17 @@ import type { Link, Page } from '../../shared/features'
 
 export const pages: Page[] = [
   {
+    path: 'start',
+    title: { zh: '开始使用', en: 'Getting started' },
+    at: ['organisations', 'accounts'],
+    unlisted: true,
+    initials: 'kssy',
+    also: '启用前的准备 checklist',
+    may: (session) => session.has('system_admin', 'security_admin'),
+    manual: 'administration#before-the-first-day',
+    view: () => import('./StartView.vue'),
+  },
+  {
     path: 'import',
     title: { zh: '导入', en: 'Import' },
     at: ['matters'],

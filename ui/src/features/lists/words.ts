@@ -41,6 +41,16 @@ export const t = dictionary({
   'import.undoAsk': { zh: '撤销这次导入的 {n} 行？', en: 'Take back the {n} {n|row|rows} of this import?' },
   'import.template': { zh: '下载模板', en: 'Download a template' },
   'import.working': { zh: '正在处理…', en: 'Working…' },
+  'start.hint': {
+    zh: '把手头现成的表格一起传上来，不用改格式：各村（连同书记和联村领导）、站所、人员、值班表。',
+    en: 'Upload the sheets that the office has, as they are: villages with their secretaries and liaison leaders, stations, staff, roster.',
+  },
+  'start.hintThree': {
+    zh: '把手头现成的表格传上来，不用改格式：先由系统管理员导入各村和站所，再由安全管理员导入人员。',
+    en: 'Upload the office’s sheets as they are. The system administrator imports villages and stations, then the security one the staff.',
+  },
+  'start.ready': { zh: '现在就可以接电话、派事项了。下面其余各项可以以后再办。', en: 'You can take calls now. The rest below can wait.' },
+  'start.call': { zh: '登记第一个来电', en: 'Enter the first call' },
   'move.title': { zh: '多表导入', en: 'Move in' },
   'move.hint': {
     zh: '把原系统导出的全部清单一起放进来：多个文件、一个 ZIP 或含多张清单的工作簿。先一起试导，不写入任何数据；总数与原系统核对一致后再导入。',

@@ -21,7 +21,7 @@ const signers = ['acceptance.installer', 'acceptance.township'] as const
         <tr v-for="f in facts" :key="f.title"><th scope="row">{{ f.title }}</th><td colspan="2">{{ f.value }}</td></tr>
         <tr v-for="c in checks" :key="c.name" :class="{ failed: !c.ok }">
           <th scope="row">{{ c.title }}</th>
-          <td class="result">{{ t(c.ok ? 'acceptance.passed' : 'acceptance.failed') }}</td>
+          <td class="result">{{ t(!c.ok ? 'acceptance.failed' : c.notice ? 'acceptance.notice' : 'acceptance.passed') }}</td>
           <td>{{ c.text }}</td>
         </tr>
       </tbody>

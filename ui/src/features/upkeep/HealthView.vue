@@ -38,7 +38,7 @@ const rebuild = () => run(async () => {
 })
 
 const percent = (used: number, all: number) => (all ? Math.round((used / all) * 100) : 0)
-const look = (c: Check) => (c.ok ? { shape: '✓', tone: 'green' } : { shape: '▲', tone: 'amber' })
+const look = (c: Check) => (c.ok && !c.notice ? { shape: '✓', tone: 'green' } : { shape: c.ok ? '○' : '▲', tone: 'amber' })
 const bars = computed(() => {
   const h = data.value
   if (!h) return []
@@ -97,7 +97,10 @@ const wallKey = (w: { name: string; seen_at: number }) => `${w.name} ${w.seen_at
     <section class="card">
       <h2>{{ t('admin.checks') }}</h2>
       <ul class="checks">
-        <li v-for="c in data.checks" :key="c.name"><b :class="look(c).tone">{{ look(c).shape }} {{ c.title }}</b> {{ c.text }}</li>
+        <li v-for="c in data.checks" :key="c.name">
+          <b :class="look(c).tone">{{ look(c).shape }} {{ c.title }}</b> {{ c.text }}
+          <RouterLink v-if="c.name === 'duties' && session.has('security_admin')" to="/admin/duties">{{ t('admin.separate') }}</RouterLink>
+        </li>
       </ul>
     </section>
     <BackupCard v-if="session.has('system_admin')" @done="load" />

@@ -35,7 +35,7 @@ const manualOf = (path: string) => `${manual()}/${pages.find((p) => p.path === p
         <span>{{ item.who }}</span>
         <span v-if="item.done" />
         <a v-else-if="!session.has(item.role)" :href="manualOf(item.page)" target="_blank" rel="noopener">{{ t('first.how') }}</a>
-        <span v-else-if="item.page === props.page" class="soft">{{ t('first.below') }}</span>
+        <span v-else-if="item.page === props.page" class="soft">{{ t('first.here') }}</span>
         <RouterLink v-else :to="`/${item.page}`">{{ t('first.go') }}</RouterLink>
       </li>
     </ul>

@@ -6,7 +6,7 @@ export const t = dictionary({
   'first.done': { zh: '已完成', en: 'Done' },
   'first.open': { zh: '未完成', en: 'To do' },
   'first.go': { zh: '去办理', en: 'Open the page' },
-  'first.below': { zh: '在本页下方', en: 'Below on this page' },
+  'first.here': { zh: '就在本页', en: 'On this page' },
   'first.how': { zh: '怎样办理', en: 'How it is done' },
   'setting.offer': {
     zh: '全县通用：乡镇没有自己的设置时，就用这里的',

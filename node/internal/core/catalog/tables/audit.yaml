@@ -166,6 +166,7 @@ tables:
       - {code: certificate, zh: 证书, en: Certificate}
       - {code: disk_encryption, zh: 磁盘加密, en: Disk encryption}
       - {code: storage_key, zh: 存储密钥, en: Storage key}
+      - {code: duties, zh: 管理员职责, en: Administrators’ duties}
       - {code: sheet, zh: 密钥封存单, en: Emergency sheet}
       - {code: backup, zh: 每夜备份, en: Nightly backup}
       - {code: backup_copy, zh: 县里的备份副本, en: Copy of the backup at the county}
