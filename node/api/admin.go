@@ -160,12 +160,14 @@ type GrantInput struct {
 	Organisation string `json:"organisation" required:"true" maxLength:"32"`
 }
 
-// AccountInput makes an account.
+// AccountInput makes an account, or a contact.
 type AccountInput struct {
-	Username string       `json:"username" required:"true" minLength:"3" maxLength:"32"`
+	Username string       `json:"username,omitempty" maxLength:"32"` // required, except for a contact
 	Name     string       `json:"name" required:"true" minLength:"1" maxLength:"60"`
 	Phone    string       `json:"phone,omitempty" maxLength:"32"`
 	Grants   []GrantInput `json:"grants" required:"true" minItems:"1" maxItems:"16"`
+	Post     string       `json:"post,omitempty" maxLength:"40"`
+	Contact  bool         `json:"contact,omitempty"` // no login: the person is listed and called, but cannot sign in
 }
 
 // GrantsInput replaces an account's roles.
@@ -178,7 +180,7 @@ type DisableInput struct {
 	Cause bool `json:"cause,omitempty"` // a wrong was done: work of theirs that the county has not seen yet does not count
 }
 
-// Account is a person who may sign in, as administrators see them.
+// Account is a colleague, as administrators see them.
 type Account struct {
 	ID       string  `json:"id"`
 	Username string  `json:"username"`
@@ -191,6 +193,8 @@ type Account struct {
 
 	SecondFactor bool   `json:"second_factor,omitempty"` // the person has set one up
 	Version      string `json:"version,omitempty"`       // for If-Match
+	Post         string `json:"post,omitempty"`
+	Contact      bool   `json:"contact,omitempty"` // has no login; a first password gives them one
 }
 
 // AccountList is every account of the box.

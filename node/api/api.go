@@ -192,6 +192,7 @@ type Person struct {
 	Organisation string   `json:"organisation"`
 	Pinyin       string   `json:"pinyin,omitempty"`
 	Initials     string   `json:"initials,omitempty"`
+	Contact      bool     `json:"contact,omitempty"` // has no login
 }
 
 // PersonList is people to pick from.

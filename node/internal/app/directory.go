@@ -31,6 +31,7 @@ type directoryFromMatters interface {
 type directoryFromViews interface {
 	// OfficePhone returns the work telephone of an account.
 	OfficePhone(id envelope.RecordID) string
+	Post(id envelope.RecordID) string
 	// UnitPhone returns the public telephone of an organisation.
 	UnitPhone(p *policy.Policy, organisation string) string
 }

@@ -98,8 +98,8 @@ export interface paths {
         get: operations["listAccounts"];
         put?: never;
         /**
-         * Make an account; gives its first password once
-         * @description Make an account; gives its first password once. For security_admin.
+         * Make an account, which gives its first password once, or a contact
+         * @description Make an account, which gives its first password once, or a contact. For security_admin.
          */
         post: operations["createAccount"];
         delete?: never;
@@ -158,8 +158,8 @@ export interface paths {
         get?: never;
         put?: never;
         /**
-         * Change the name or the mobile number of an account
-         * @description Change the name or the mobile number of an account. For security_admin.
+         * Change a colleague's name, mobile number or post
+         * @description Change a colleague's name, mobile number or post. For security_admin.
          */
         post: operations["amendAccount"];
         delete?: never;
@@ -238,8 +238,8 @@ export interface paths {
         get?: never;
         put?: never;
         /**
-         * Account: password
-         * @description Account: password. For security_admin.
+         * Account: a new first password, which gives a contact a login
+         * @description Account: a new first password, which gives a contact a login. For security_admin.
          */
         post: operations["passwordAccount"];
         delete?: never;
@@ -6506,11 +6506,13 @@ export interface components {
             stand_in: components["schemas"]["SuccessionParty"];
         };
         Account: {
+            contact?: boolean;
             grants: components["schemas"]["Grant"][];
             id: string;
             initial_password?: string;
             name: string;
             phone?: string;
+            post?: string;
             second_factor?: boolean;
             sign_in?: string;
             status: string;
@@ -6541,10 +6543,12 @@ export interface components {
             count: number;
         };
         AccountInput: {
+            contact?: boolean;
             grants: components["schemas"]["GrantInput"][];
             name: string;
             phone?: string;
-            username: string;
+            post?: string;
+            username?: string;
         };
         AccountList: {
             after: components["schemas"]["AuditEntry"][];
@@ -7230,6 +7234,8 @@ export interface components {
         ColleagueDetails: {
             name?: null | string;
             phone?: null | string;
+            post?: null | string;
+            username?: null | string;
         };
         ColleagueName: {
             name: string;
@@ -9161,6 +9167,7 @@ export interface components {
             title: string;
         };
         Person: {
+            contact?: boolean;
             id: string;
             initials?: string;
             name: string;
@@ -9182,6 +9189,7 @@ export interface components {
             organisation?: string;
             phone: string;
             pinyin?: string;
+            post?: string;
         };
         Phrase: {
             id: string;

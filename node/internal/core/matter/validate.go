@@ -65,9 +65,12 @@ func (t *Turn) guardByKind(d *Draft, r *domain.Record) error {
 	}
 	switch {
 	case d.Def.ID == records.KindAccount:
-		return t.guardAccount(d, r)
+		if err := t.guardAccount(d, r); err != nil {
+			return err
+		}
+		return t.guardPerson(d, r)
 	case d.Def.ID == records.KindOrganisation:
-		return t.guardOrganisation(d, r)
+		return cmp.Or(t.guardOrganisation(d, r), guardUnit(t.Policy(), d, r))
 	case r == nil && d.Def.Family != domain.FamilyRegister:
 		t.unique(d, &wrong)
 	case d.Step.Effect == domain.Extend && lookup.RedOn(r, t.clockOf(d)):

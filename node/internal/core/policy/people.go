@@ -58,32 +58,21 @@ func (p *Policy) FreeName(tenant, name string) string {
 	}
 }
 
-// MembersOf are the accounts that work at a committee.
-func (p *Policy) MembersOf(committee string) (accounts []string) {
-	if committee == "" {
-		return nil
-	}
-	for id, acc := range p.Accounts {
-		if acc.Active() && slices.ContainsFunc(acc.Grants, func(g domain.Grant) bool { return g.Organisation == committee }) {
-			accounts = append(accounts, id.String())
-		}
-	}
-	return accounts
-}
-
 func EraseStep(def *domain.Definition) *domain.Step {
 	id, _ := records.StepOf(def, domain.Erase)
 	step, _ := def.Step(id)
 	return step
 }
 
-// NewAccount is a person who may sign in.
+// NewAccount is a new colleague.
 type NewAccount struct {
 	Username string
 	Name     string
 	Phone    string
 	Password string // "" draws one
 	Grants   []domain.Grant
+	Post     string
+	Contact  bool // They get no login, and need no user name.
 }
 
 func Digits(s string) bool {

@@ -68,7 +68,10 @@ func (v *Viewer) Conflicts(def *domain.Definition, fields map[string]any) []stri
 	assigned, _ := matter.StringList(fields[records.FieldAssigned])
 	committee, _ := fields[domain.FieldCommittee].(string)
 	var staff []string
-	for _, account := range append(v.Policy.MembersOf(committee), assigned...) {
+	for _, member := range v.Policy.PeopleAt(committee) {
+		assigned = append(slices.Clip(assigned), member.ID.String())
+	}
+	for _, account := range assigned {
 		if name := v.Box.foldName(v.AccountName(account)); len([]rune(name)) > 1 {
 			staff = append(staff, name)
 		}

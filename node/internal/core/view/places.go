@@ -162,20 +162,25 @@ func (v *Viewer) EachMark(tenants []string, visit func(ledger.Mark)) error {
 
 // OfficePhone is a colleague's number, for calls in office; "" when none is
 // known here.
-func (b *Views) OfficePhone(id envelope.RecordID) string {
+func (b *Views) OfficePhone(id envelope.RecordID) string { return b.staffText(id, "phone") }
+
+// Post is a colleague's job title, or "".
+func (b *Views) Post(id envelope.RecordID) string { return b.staffText(id, "post") }
+
+func (b *Views) staffText(id envelope.RecordID, field string) string {
 	r, err := b.Ledger.Record(id)
 	if err != nil {
 		return ""
 	}
-	f, ok := r.SealedAt("phone", seal.Full)
+	f, ok := r.SealedAt(field, seal.Full)
 	if !ok {
 		return ""
 	}
-	phone, err := b.Ledger.Open(r, f)
+	text, err := b.Ledger.Open(r, f)
 	if err != nil {
 		return "" // sealed to another tenant
 	}
-	return phone
+	return text
 }
 
 // MayReport: who leads or staffs the centre, or the one above it, reads its

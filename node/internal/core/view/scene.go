@@ -1,14 +1,12 @@
 package view
 
 import (
-	"bytes"
 	"cmp"
 	"errors"
 	"slices"
 	"strings"
 	"time"
 
-	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/node/api"
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/core/lookup"
@@ -22,25 +20,28 @@ const (
 	mostCallers  = 6 // beside the first
 )
 
-// Contacts are whom to call at a unit: its own telephone, then its people.
+// Contacts are whom to call at a unit: its own telephone, then its people, then a village's 联村领导.
 func (v *Viewer) Contacts(org string) []api.Contact {
 	var out []api.Contact
 	if phone := v.Box.UnitPhone(v.Policy, org); phone != "" {
 		out = append(out, api.Contact{Name: v.Policy.Name(org), Phone: phone})
 	}
-	people := slices.SortedFunc(func(yield func(envelope.RecordID) bool) {
-		for id, acc := range v.Policy.Accounts {
-			if acc.Active() && acc.Home == org && !yield(id) {
-				return
+	var liaisons []api.Contact
+	for _, account := range v.Policy.PeopleAt(org) {
+		contact := api.Contact{Name: v.Box.Lookup.StaffName(account.ID), Phone: v.Box.OfficePhone(account.ID)}
+		switch post := v.Box.Post(account.ID); {
+		case contact.Phone == "":
+		case account.Holds(domain.Grant{Role: domain.RoleLeader, Organisation: org}) && v.Policy.LevelOf(org) == domain.LevelVillage:
+			contact.Name += v.Say("（联村领导）", " (liaison leader)")
+			liaisons = append(liaisons, contact)
+		case len(out) < mostContacts:
+			if post != "" {
+				contact.Name += v.Say("（"+post+"）", " ("+post+")")
 			}
-		}
-	}, func(a, b envelope.RecordID) int { return bytes.Compare(a[:], b[:]) })
-	for _, id := range people {
-		if phone := v.Box.OfficePhone(id); phone != "" && len(out) < mostContacts {
-			out = append(out, api.Contact{Name: v.Box.Lookup.StaffName(id), Phone: phone})
+			out = append(out, contact)
 		}
 	}
-	return out
+	return append(out, liaisons...)
 }
 
 // UnitPhone is the public telephone of an organisation.

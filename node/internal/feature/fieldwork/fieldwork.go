@@ -58,6 +58,7 @@ type PhonebookLine struct {
 	Name   string `json:"name"`
 	Office string `json:"office,omitempty"`
 	Phone  string `json:"phone"`
+	Post   string `json:"post,omitempty"`
 	// Organisation is the code of the office, or of the colleague's office.
 	Organisation string `json:"organisation,omitempty"`
 	// Level is the level of an office, such as "village" or "station". A colleague has none.
@@ -77,9 +78,9 @@ func (b Fieldwork) phonebook(c *route.Call, _ route.None) (Phonebook, error) {
 	}
 	offices := len(out.Items)
 	for _, id := range p.People(tenant) {
-		if acc := p.Accounts[id]; acc.Active() && id != c.Caller.User && worksBeside(p, c.Caller, acc) {
+		if acc := p.Accounts[id]; acc.InService() && id != c.Caller.User && worksBeside(p, c.Caller, acc) {
 			out.add(PhonebookLine{Name: b.app.Directory.StaffName(id), Office: p.Name(acc.Home), Phone: b.app.Directory.OfficePhone(id),
-				Organisation: acc.Home})
+				Organisation: acc.Home, Post: b.app.Directory.Post(id)})
 		}
 	}
 	slices.SortStableFunc(out.Items[offices:], func(x, y PhonebookLine) int { return p.Compare(x.Organisation, y.Organisation) })

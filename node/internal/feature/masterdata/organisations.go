@@ -15,6 +15,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/core/policy"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
 	"github.com/fengqiao/fengqiao/node/internal/core/view"
+	"github.com/fengqiao/fengqiao/node/internal/lib/errs"
 )
 
 // Organisations gives the tree, in the order of Policy.Compare.
@@ -41,6 +42,9 @@ func (b *MasterData) CreateOrganisation(ctx context.Context, c policy.Caller, in
 	if in.Phone != "" {
 		fields["phone"] = in.Phone
 	}
+	if (in.Lng == 0) != (in.Lat == 0) {
+		return api.Organisation{}, errs.Wrong("point", "half_point", "经度和纬度要一起填", "Give both the longitude and the latitude.")
+	}
 	if in.Lng != 0 {
 		fields["point"] = map[string]any{"lng": in.Lng, "lat": in.Lat}
 	}
@@ -54,16 +58,16 @@ func (b *MasterData) CreateOrganisation(ctx context.Context, c policy.Caller, in
 	return view.Describe(b.app.Node.Policy(), in.Code), nil
 }
 
-// People lists active colleagues with a role ("" for every business role). Those of the box's own tenant come first,
+// People lists colleagues and contacts with a role ("" for every business role). Those of the box's own tenant come first,
 // and the others follow by tenant.
 func (b *MasterData) People(role string) api.PersonList {
 	p := b.app.Node.Policy()
 	out := api.PersonList{Items: []api.Person{}}
 	for id, acc := range p.Accounts {
-		if !acc.Active() || acc.Username == records.BreakGlassUser {
+		if !acc.InService() || acc.Username == records.BreakGlassUser {
 			continue
 		}
-		person := api.Person{ID: id.String(), Organisation: acc.Home}
+		person := api.Person{ID: id.String(), Organisation: acc.Home, Contact: !acc.HasLogin()}
 		for _, g := range acc.Grants {
 			if !domain.IsAdmin(g.Role) {
 				person.Roles = append(person.Roles, g.Role)

@@ -327,7 +327,7 @@ func (v *viewer) outagePhones(context.Context) ([]printing.Block, error) {
 	for id, acc := range v.view.Policy.Accounts {
 		business := slices.ContainsFunc(acc.Grants, func(g domain.Grant) bool { return !slices.Contains(domain.AdminRoles(), g.Role) })
 		phone := ""
-		if business && acc.Active() {
+		if business && acc.InService() {
 			phone = v.app.Directory.OfficePhone(id)
 		}
 		if phone == "" {

@@ -33,6 +33,9 @@ func (o *office) unattended(w work) (people []string, err error) {
 		if a == nil || o.awaitsAcceptance(w) || w.Custodian != o.tenant || slices.Contains(people, at.holder) {
 			continue
 		}
+		if a.InService() && !a.HasLogin() && !policy.IsMatter(w.def) { // A contact may stand on the roster or in a register.
+			continue
+		}
 		left, err := o.hasLeft(w, at, a)
 		_, why, unread := o.standIn(w, at, w.dayOf(o.today()))
 		if err = errors.Join(err, unread); err != nil {
@@ -112,8 +115,10 @@ func (s *service) leaverRows(ctx context.Context, v *view.Viewer) (rows []view.I
 	}
 	for _, person := range slices.Sorted(maps.Keys(counts)) {
 		why := v.Say("岗位已变动", "Changed post")
-		if !o.account(person).Active() {
+		if !o.account(person).InService() {
 			why = v.Say("账号已停用", "Account disabled")
+		} else if !o.account(person).HasLogin() {
+			why = v.Say("未开通账号", "Has no login")
 		} else if slices.ContainsFunc(o.absences, func(a absence) bool { return a.Person == person && a.Last >= o.today() }) {
 			why = v.Say("外出", "Away")
 		}

@@ -15,7 +15,7 @@ func (h *handing) party(a *policy.Account) SuccessionParty {
 	for _, g := range a.Grants {
 		posts = append(posts, h.p.Name(g.Organisation)+" "+h.v.Label("role", g.Role))
 	}
-	if away, is := h.absenceOn(a.ID.String(), h.today()); !a.Active() {
+	if away, is := h.absenceOn(a.ID.String(), h.today()); !a.InService() {
 		posts = append(posts, h.v.Say("已停用", "disabled"))
 	} else if is {
 		posts = append(posts, h.v.Say("外出至 ", "away until ")+away.Last)
@@ -25,7 +25,7 @@ func (h *handing) party(a *policy.Account) SuccessionParty {
 
 // heading returns an answer without its holdings. Its notes are the same whether or not there is a secret.
 func (h *handing) heading() Succession {
-	out := Succession{From: h.party(h.from), To: h.in.To, MayReturn: h.from.Active()}
+	out := Succession{From: h.party(h.from), To: h.in.To, MayReturn: h.from.InService()}
 	for _, a := range h.absences {
 		if standIn := h.account(a.StandIn); a.Person == h.in.From && a.Last >= h.today() && standIn != nil {
 			out.Absences = append(out.Absences, Absence{FirstDay: a.First, LastDay: a.Last, StandIn: h.party(standIn)})
@@ -61,7 +61,7 @@ func (h *handing) successors() (all []SuccessionParty, proposed string, err erro
 	lost, err := h.lostGrants(h.from)
 	for _, w := range h.work { // A mover needs somebody in the post that they left.
 		left, unread := h.hasLeft(w, w.places[slices.IndexFunc(w.places, h.concerns)], h.from)
-		if err = cmp.Or(err, unread); left && h.from.Active() {
+		if err = cmp.Or(err, unread); left && h.from.InService() {
 			posts = lost
 		}
 	}

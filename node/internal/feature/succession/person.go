@@ -59,7 +59,7 @@ func (s *service) handOverPerson(c *route.Call, in SuccessionInput) (Succession,
 		return Succession{}, err
 	case !s.app.Node.HoldsSeat(h.tenant):
 		return Succession{}, errs.ErrState
-	case in.LastDay != "" && !h.from.Active():
+	case in.LastDay != "" && !h.from.InService():
 		return Succession{}, errs.Wrong("last_day", "disabled", "账号已停用，工作不能再交还", "The work of a disabled account cannot come back.")
 	case !in.Back && (in.To == in.From || !doesCasework(h.subject(in.To).Grants)):
 		return Succession{}, errs.Wrong("to", "unknown_code", "请选择本单位另一位在职的同事", "Choose another active colleague.")

@@ -135,7 +135,7 @@ func TestWorkOfALostRoleReachesTheSuperior(t *testing.T) {
 
 func TestHandingOverGivesNoSightThatTheCallerLacks(t *testing.T) {
 	b := newStaffRoom(t)
-	b.Hire("stranger", domain.RoleMediator, fixture.Village)
+	b.Hire("stranger", domain.RoleMediator, fixture.Fengqiao)
 	plain, restricted := b.NewCase(nil), b.NewCase(map[string]any{"restricted": "domestic_violence"})
 	answer := b.hand("security", "mediator", "stranger")
 	if b.expectCount(answer, "matters", 0, 1); answer.Holdings[0].Items[0].Title+answer.Holdings[0].Items[0].Record != "" {

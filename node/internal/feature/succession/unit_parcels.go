@@ -261,10 +261,10 @@ func (s *service) parcelFor(p *policy.Policy, id envelope.RecordID, sort string)
 	return x, err
 }
 
-// accountsAt returns the active accounts with a role that passes a test, by user name.
+// accountsAt returns the people in service with a role that passes a test, by user name.
 func accountsAt(p *policy.Policy, fits func(domain.Grant) bool) []*policy.Account {
 	all := slices.DeleteFunc(slices.Collect(maps.Values(p.Accounts)), func(a *policy.Account) bool {
-		return !a.Active() || a.Username == records.BreakGlassUser || !slices.ContainsFunc(a.Grants, fits)
+		return !a.InService() || a.Username == records.BreakGlassUser || !slices.ContainsFunc(a.Grants, fits)
 	})
 	slices.SortFunc(all, func(a, b *policy.Account) int { return cmp.Compare(a.Username, b.Username) })
 	return all

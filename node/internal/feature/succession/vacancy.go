@@ -22,7 +22,7 @@ type vacancy struct {
 // formerPosts returns the roles that a person no longer fills, each with the time at which it ended.
 func (o *office) formerPosts(a *policy.Account) (map[domain.Grant]int64, error) {
 	r, err := o.app.Records.Record(a.ID)
-	if err != nil {
+	if err != nil || !a.HasLogin() { // No inbox was left behind by a contact.
 		return nil, err
 	}
 	ended := map[domain.Grant]int64{}

@@ -149,7 +149,7 @@ func (g *guesser) pairTimes() {
 
 // somebody is a heading for a person that the list has no field for.
 var (
-	somebody  = regexp.MustCompile(`(主任|书记|组长|所长|站长|会长|负责人|联系人|领导)$`)
+	somebody  = regexp.MustCompile(`(主任|书记|支书|文书|干部|组长|所长|站长|会长|负责人|联系人|领导)$`)
 	telephone = regexp.MustCompile(`^(联系|手机)?(电话|手机|方式)(号码?)?$|^手机号码?$`)
 )
 

@@ -94,8 +94,8 @@ func (v *Viewer) Serves(shift *domain.Record, id envelope.RecordID) bool {
 	atDesk := func(grants []domain.Grant) bool {
 		return v.view.Policy.Runs(policy.Caller{Subject: domain.Subject{Grants: grants}}, shift.Custodian)
 	}
-	if !a.Active() || atDesk(a.Grants) {
-		return a.Active()
+	if !a.InService() || atDesk(a.Grants) {
+		return a.InService()
 	}
 	account, err := v.app.Records.Record(id) // A roster may also name people who never had such a role. In doubt they are shown.
 	return err != nil || !slices.ContainsFunc(account.Steps, func(e domain.Entry) bool {

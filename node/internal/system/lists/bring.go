@@ -125,7 +125,7 @@ func (b *Lists) rulesFor(before []*ImportJob) (*policy.Policy, error) {
 // remember keeps the people and organisations that a row would make, for the lists
 // behind it.
 func (j *ImportJob) remember(b *Lists, row importRow, r *domain.Record) {
-	if j.list.Def.ID != records.KindAccount && j.list.Def.ID != records.KindOrganisation {
+	if row.update != nil || j.list.Def.ID != records.KindAccount && j.list.Def.ID != records.KindOrganisation {
 		return
 	}
 	j.made = append(j.made, r)
@@ -138,7 +138,7 @@ func (j *ImportJob) forgetNames(b *Lists) {
 	for _, r := range j.made {
 		b.Lookup.Names.Delete(r.ID)
 	}
-	j.made = nil
+	j.made, j.staff = nil, nil
 }
 
 // BringMove brings the lists of the move that the callers may, one after the other,

@@ -110,9 +110,13 @@ func (b *Lists) readTable(p *policy.Policy, j *ImportJob) error {
 	if j.law != nil {
 		how.Name = "articles.csv"
 	}
-	table, err := sheet.ReadFor(j.list.Fields, bytes.NewReader(j.data), int64(len(j.data)), how)
-	if err == nil && j.list.id == ListRosters {
-		table, j.layout, err = rosterRows(table, j.list)
+	names := j.list.Fields
+	if secondList[j.list.id] != "" {
+		names = append(slices.Clip(names), officeHeadings)
+	}
+	table, err := sheet.ReadFor(names, bytes.NewReader(j.data), int64(len(j.data)), how)
+	if err == nil {
+		table, j.layout, err = b.rearrange(p, table, j.list)
 	}
 	if err != nil {
 		return fileError(err)
@@ -139,6 +143,23 @@ func (b *Lists) readTable(p *policy.Policy, j *ImportJob) error {
 	}
 	j.columns()
 	return nil
+}
+
+// rearrange gives a table a row for each record of the list, and says so if the file has another layout.
+func (b *Lists) rearrange(p *policy.Policy, table *sheet.Table, l *List) (*sheet.Table, []domain.Text, error) {
+	switch l.id {
+	case ListRosters:
+		return rosterRows(table, l)
+	case ListPeople:
+		return contactRows(table, l)
+	case ListStations:
+		people, err := b.ListOf(p, ListPeople, nil)
+		if err != nil {
+			return nil, nil, err
+		}
+		return stationRows(table, people)
+	}
+	return table, nil, nil
 }
 
 // guessColumns maps a table as the last one with the same header was mapped, or else by its headings.

@@ -3,7 +3,6 @@ package lists
 import (
 	"cmp"
 	"fmt"
-	"regexp"
 	"slices"
 	"strings"
 
@@ -71,17 +70,13 @@ func (b *Lists) planDivision(plan *divisionPlan, tenants map[string]string, d Di
 	return nil
 }
 
-// villageEnding is what differs between a village's everyday name and the official lists, which name its committee.
-var villageEnding = regexp.MustCompile(`村?(村委会|村民委员会|居委会|居民委员会)?$`)
-
 // addedByHand reports whether a township already has the row's village, without its official code.
 // A closed or renamed one counts too, so that a list does not bring it back.
 func addedByHand(p *policy.Policy, d Division) bool {
 	if d.Level != domain.LevelVillage || p.ByCode[d.Code] != nil || !policy.Digits(d.Code) {
 		return false
 	}
-	stem := villageEnding.ReplaceAllString(d.Name, "")
-	same := func(name string) bool { return villageEnding.ReplaceAllString(name, "") == stem }
+	same := func(name string) bool { return policy.SameVillage(name, d.Name) }
 	return slices.ContainsFunc(p.Within(d.Parent), func(code string) bool {
 		o := p.ByCode[code]
 		return o != nil && o.Level == d.Level && !policy.Digits(code) && (same(o.Name) || slices.ContainsFunc(o.Aliases, same))

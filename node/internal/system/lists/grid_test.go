@@ -283,7 +283,7 @@ func TestTheOfficesOwnSheetsAreEnough(t *testing.T) {
 	c := newClerk(t)
 	duty := c.who
 	c.who = c.box.Admin(domain.RoleSystemAdmin)
-	c.bring(lists.ListVillages, "序号,村名,书记,户数\n1,青溪,王某,420\n2,白 鹭 村（原鹭山村）,李某,310\n", "不导入：书记")
+	c.bring(lists.ListVillages, "序号,村名,书记,户数\n1,青溪,王某,420\n2,白 鹭 村（原鹭山村）,李某,310\n", "再按“人员”导入一次：书记")
 	c.bring(lists.ListStations, "站所名称,办公电话\n水利站,0575-87010000\n青溪村第一网格,\n")
 	c.refused(lists.ListVillages, "村名,户数\n青溪社区,420\n", "2 1", "本机已有“青溪村”")
 	p := c.box.Ledger.Policy.Load()

@@ -177,7 +177,8 @@ func TestPhonesOfOthersStayTheirs(t *testing.T) {
 func TestPeopleWithoutUserNames(t *testing.T) {
 	t.Parallel()
 	b := apptest.New(t)
-	j, job := tried(b, domain.RoleSecurityAdmin, lists.ListPeople, "姓名,手机,角色,单位\n张伟,13800138000,村主任,枫源村\n李强,,网格员,枫源村\n李强,,网格员,枫源村\n")
+	j, job := tried(b, domain.RoleSecurityAdmin, lists.ListPeople,
+		"登录名,姓名,手机,角色,单位\n,张伟,13800138000,村主任,枫源村\n,李强,,网格员,枫源村\n,李强,,值班员,枫桥镇\n")
 	if len(j.Rows) != 3 || j.Rows[0].In.Fields["username"] != "13800138000" || j.Rows[1].In.Fields["username"] != "liqiang" ||
 		j.Rows[2].In.Fields["username"] != "liqiang2" {
 		t.Errorf("%+v %+v", j.Rows, job.Errors)

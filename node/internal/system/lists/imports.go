@@ -96,6 +96,8 @@ type company struct {
 	sheet  string           // of its workbook, where that has several lists
 	before []*ImportJob     // lists that stand when this one comes
 	made   []*domain.Record // people and organisations that it would bring
+	staff  *staff           // all people once it stands, if it is a list of people
+	moves  bool             // It is a list of a move.
 }
 
 // importRow is a checked row.
@@ -247,6 +249,9 @@ func (b *Lists) rehearse(in *intake, c policy.Caller, l *List, row *importRow) (
 	}
 	if in.register != nil {
 		return r, b.tryEntry(in, d, row)
+	}
+	if in.staff != nil {
+		return r, b.tryPerson(in, d, row)
 	}
 	if err := b.Matters.Validate(in.rules, d, nil); err != nil || row.live.stage == nil {
 		return r, err
@@ -428,15 +433,12 @@ func (b *Lists) WriteRows(ctx context.Context, c policy.Caller, j *ImportJob) er
 			if row.update != nil && len(row.In.Fields) == 0 {
 				continue // The entry is as the row says.
 			}
-			d, err := b.draftRow(c, j, row)
+			steps, err := b.draftRow(c, j, row)
 			if err != nil {
 				return refusedRow(row, err)
 			}
 			heads, written = append(heads, len(drafts)), append(written, row)
-			drafts = append(drafts, d)
-			if row.live.stage != nil {
-				drafts = append(drafts, b.draftGoingOn(d, row.live))
-			}
+			drafts = append(drafts, steps...)
 		}
 		if err := b.submitRows(ctx, c, j, written, heads, drafts); err != nil {
 			return err
@@ -471,7 +473,7 @@ func (b *Lists) submitRows(ctx context.Context, c policy.Caller, j *ImportJob, r
 	return nil
 }
 
-// givePasswords gives people their first passwords, which the caller is shown
+// givePasswords gives logins their first passwords, which the caller is shown
 // once. Hashing takes most of the time of such an import, so every processor
 // helps.
 func (j *ImportJob) givePasswords(part []importRow) {
@@ -492,20 +494,27 @@ func (j *ImportJob) givePasswords(part []importRow) {
 			}
 		})
 	}
-	for i := range part {
-		next <- i
+	for i, row := range part {
+		if row.In.Fields[fieldMustChange] == true {
+			next <- i
+		}
 	}
 	close(next)
 	workers.Wait()
+	first = slices.DeleteFunc(first, func(p api.FirstPassword) bool { return p.Password == "" })
 	j.mu.Lock()
 	defer j.mu.Unlock()
 	j.view.FirstPasswords = append(j.view.FirstPasswords, first...)
 }
 
-// draftRow prepares a row.
-func (b *Lists) draftRow(c policy.Caller, j *ImportJob, row importRow) (*matter.Draft, error) {
+// draftRow prepares the steps of a row.
+func (b *Lists) draftRow(c policy.Caller, j *ImportJob, row importRow) ([]*matter.Draft, error) {
+	if row.update != nil && j.list.id == ListPeople {
+		return b.draftAdditions(c, j, row)
+	}
 	if row.update != nil {
-		return b.draftUpdate(c, j, row)
+		d, err := b.draftUpdate(c, j, row)
+		return []*matter.Draft{d}, err
 	}
 	if err := b.stillUnique(j.list, row); err != nil {
 		return nil, err
@@ -531,7 +540,10 @@ func (b *Lists) draftRow(c policy.Caller, j *ImportJob, row importRow) (*matter.
 	if row.live.since > 0 {
 		d.Open[domain.InStart] = row.live.since
 	}
-	return d, nil
+	if row.live.stage != nil {
+		return []*matter.Draft{d, b.draftGoingOn(d, row.live)}, nil
+	}
+	return []*matter.Draft{d}, nil
 }
 
 // ImportJob describes a job: one of this run to whoever began it, an older

@@ -50,6 +50,7 @@ type MoveIn struct {
 type moving struct {
 	job     *ImportJob
 	sure    bool // its headings are those of one list alone
+	second  bool // its sheet is another list's, see secondList
 	problem domain.Text
 }
 
@@ -70,9 +71,18 @@ func (b *Lists) MoveIn(c policy.Caller) api.MoveIn {
 		out.Kinds = append(out.Kinds, api.ImportKind{ID: l.id, Title: l.title.In(c.Lang)})
 	}
 	for _, l := range lists {
-		out.Lists = append(out.Lists, l.view(b, c))
+		if !l.addsNothing() {
+			out.Lists = append(out.Lists, l.view(b, c))
+		}
 	}
 	return out
+}
+
+// addsNothing reports a sheet's second list that has turned out to be empty. Nobody asked for it, so it is not shown.
+func (l *moving) addsNothing() bool {
+	l.job.mu.Lock()
+	defer l.job.mu.Unlock()
+	return l.second && l.job.nothingNew
 }
 
 func (l *moving) view(b *Lists, c policy.Caller) api.MoveInList {
@@ -322,7 +332,10 @@ func (b *Lists) recognise(c policy.Caller, f moved) ([]*moving, error) {
 		if err != nil {
 			return out, err
 		}
-		out = append(out, &moving{job: l, sure: sure})
+		second, err := b.secondOf(c, known, kind, part, f, t)
+		if out = append(append(out, &moving{job: l, sure: sure}), second...); err != nil {
+			return out, err
+		}
 	}
 	if len(out) == 0 && empty != (domain.Text{}) {
 		return nil, badBundle("no_rows", "“"+empty.In("zh")+"”表中没有数据，不用导入",
@@ -334,11 +347,27 @@ func (b *Lists) recognise(c policy.Caller, f moved) ([]*moving, error) {
 	return out, nil
 }
 
+// secondOf returns the other list that a sheet holds, if it has one.
+func (b *Lists) secondOf(c policy.Caller, known []*List, kind, part string, f moved, t *sheet.Table) ([]*moving, error) {
+	at := slices.IndexFunc(known, func(l *List) bool { return l.id == secondList[kind] })
+	if at < 0 {
+		return nil, nil
+	}
+	if rows, note, err := b.rearrange(b.Ledger.Policy.Load(), t, known[at]); err != nil || note == nil || rows.RowCount == 0 {
+		return nil, fileError(err)
+	}
+	j, err := b.move(c, known[at].id, part, f)
+	if err != nil {
+		return nil, err
+	}
+	return []*moving{{job: j, sure: true, second: true}}, nil
+}
+
 // listNames are what offices call their lists.
 var listNames = map[string][]string{
-	ListPeople:            {"人员", "花名册", "通讯录"},
+	ListPeople:            {"人员", "花名册", "通讯录", "干部", "职工"},
 	ListVillages:          {"各村", "村社", "村情", "行政村"},
-	ListStations:          {"网格", "站所"},
+	ListStations:          {"网格", "站所", "站办所", "科室", "部门"},
 	ListCommittees:        {"调委会"},
 	ListRosters:           {"值班", "排班"},
 	records.KindMediation: {"调解"},
@@ -376,15 +405,20 @@ func (b *Lists) kindOf(p *policy.Policy, known []*List, name string, header []st
 func (l *List) weigh(header []string) (weight int, whole bool) {
 	m := sheet.Guess(header, l.Fields)
 	mapped, shifts := 0, false // a column for each shift, with the people in it
+	telling := len(header)     // columns that say which list it is
 	for i, key := range m {
 		shift := l.id == ListRosters && l.means(l.field("slot"), header[i])
 		if shifts = shifts || shift; key != "" && key != columnClosed || shift { // Ledgers of every kind have a closing date.
 			mapped++
+		} else if l.namesContact(header, i) && slices.Contains(m, "name") {
+			mapped++
+		} else if slices.Contains(officeLists, l.id) && (isCounter(header[i]) || sideHeading.MatchString(plainHeading(header[i]))) {
+			telling--
 		}
 	}
-	weight, whole = 2*mapped, 5*mapped >= 3*len(header) // lists of other things have a title and a type too
+	weight, whole = 2*mapped, 5*mapped >= 3*telling // lists of other things have a title and a type too
 	for _, f := range l.Fields {
-		if f.Required && !slices.Contains(m, f.Key) && !(shifts && slices.Contains([]string{"slot", domain.FieldAssigned}, f.Key)) {
+		if l.needs(&f, m) && !slices.Contains(m, f.Key) && !(shifts && slices.Contains([]string{"slot", domain.FieldAssigned}, f.Key)) {
 			weight, whole = weight-3, false
 		}
 	}
@@ -398,6 +432,7 @@ func (b *Lists) move(c policy.Caller, kind, part string, f moved) (*ImportJob, e
 	if err != nil {
 		return nil, err
 	}
+	j.moves = true
 	past, err := b.broughtBefore(c, kind, j.hash)
 	if err != nil || past == nil {
 		return j, errors.Join(err, b.auditUpload(c, j))
@@ -417,7 +452,9 @@ func (b *Lists) orderMove() {
 	m := &b.moving
 	m.mu.Lock()
 	defer m.mu.Unlock()
-	slices.SortStableFunc(m.lists, func(x, y *moving) int { return cmp.Compare(place[x.job.list.id], place[y.job.list.id]) })
+	slices.SortStableFunc(m.lists, func(x, y *moving) int {
+		return cmp.Or(cmp.Compare(place[x.job.list.id], place[y.job.list.id]), one(x.second)-one(y.second))
+	})
 }
 
 // ChooseList says which list a table of the move is; "" leaves the table out.

@@ -19,6 +19,7 @@ const (
 	asideSkipped  sheet.Aside = "skipped"
 	asideRepeated sheet.Aside = "repeated"
 	asideImported sheet.Aside = "imported"
+	asideKnown    sheet.Aside = "known"
 )
 
 // asideNames say why a row is no record.
@@ -35,6 +36,7 @@ var asideNames = map[sheet.Aside]domain.Text{
 	asideSkipped:       {ZH: "手工跳过", EN: "Skipped by hand"},
 	asideRepeated:      {ZH: "重复的行", EN: "Repeated row"},
 	asideImported:      {ZH: "已导入过", EN: "Imported before"},
+	asideKnown:         {ZH: "本机已有", EN: "The box has it"},
 }
 
 const maxAsides = 100
@@ -57,12 +59,17 @@ func (j *ImportJob) unread() []domain.Text {
 	if names := j.table.Unseen; len(names) > 0 {
 		say("没有读取这些隐藏的工作表："+strings.Join(names, "、"), "These hidden sheets were not read: "+strings.Join(names, ", "))
 	}
-	var left []string
+	var left, contacts []string
 	for i, name := range sheet.ColumnNames(j.table.Header) {
 		c := j.view.Columns[i]
-		if j.mapping[i] == "" && !isCounter(c.Header) && !isMistakes(c.Header) && j.feed == nil && (c.Sample != "" || j.grid.holds(i)) {
+		if j.mapping[i] == "" && j.list.namesContact(j.table.Header, i) {
+			contacts = append(contacts, name)
+		} else if j.mapping[i] == "" && !isCounter(c.Header) && !isMistakes(c.Header) && j.feed == nil && (c.Sample != "" || j.grid.holds(i)) {
 			left = append(left, name)
 		}
+	}
+	if names := strings.Join(contacts, "、"); names != "" && !j.moves {
+		say("这些列是联系人，请把同一个文件再按“人员”导入一次："+names, "These columns name contacts. Import the same file as People too: "+names)
 	}
 	if len(left) > 0 {
 		say("这些列有内容但不导入："+strings.Join(left, "、"), "These columns hold something and are left out: "+strings.Join(left, ", "))

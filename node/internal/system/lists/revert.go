@@ -2,6 +2,7 @@ package lists
 
 import (
 	"context"
+	"maps"
 	"slices"
 
 	"github.com/fengqiao/fengqiao/cluster/envelope"
@@ -18,7 +19,12 @@ import (
 // values because somebody has changed the same fields since. A second call writes nothing.
 func (b *Lists) revertUpdates(ctx context.Context, job *domain.Record) (kept []lookup.Found, err error) {
 	p, id := b.Ledger.Policy.Load(), job.ID.String()
-	if def, _, known := p.Kind(job.Text("kind")); job.State != records.ImportUndone || !known || def.Family != domain.FamilyRegister {
+	kind := job.Text("kind")
+	if kind == ListPeople {
+		kind = records.KindAccount
+	}
+	def, _, known := p.Kind(kind)
+	if job.State != records.ImportUndone || !known || def.Family != domain.FamilyRegister && def.Family != domain.FamilyAccount {
 		return nil, nil
 	}
 	if err := b.Ledger.Refresh(); err != nil {
@@ -26,7 +32,7 @@ func (b *Lists) revertUpdates(ctx context.Context, job *domain.Record) (kept []l
 	}
 	var drafts []*matter.Draft
 	for _, tenant := range p.SeatsOf(b.Ledger.ID.Origin(), b.Ledger.Organisation()) {
-		err := b.eachEntry(tenant, job.Text("kind"), func(r *domain.Record) error {
+		err := b.eachEntry(tenant, kind, func(r *domain.Record) error {
 			def, known := p.Definition(r.Definition)
 			switch change, overtaken := changeBy(r, id); {
 			case change == nil || !known:
@@ -60,9 +66,16 @@ func changeBy(r *domain.Record, job string) (change *domain.Entry, overtaken boo
 	}
 	for i := range r.Steps {
 		switch e := &r.Steps[i]; {
-		case reverted[records.ImportOf(e)]:
-		case e.Effect == domain.Amend && records.ImportOf(e) == job:
+		case reverted[records.ImportOf(e)], r.Import == job:
+		case records.ImportOf(e) == job && change == nil:
 			change = e
+		case records.ImportOf(e) == job: // A person's details and roles are two steps.
+			both := *e
+			both.Changed, both.WasSealed = slices.Concat(change.Changed, e.Changed), slices.Concat(change.WasSealed, e.WasSealed)
+			both.Was = map[string]any{}
+			maps.Copy(both.Was, change.Was)
+			maps.Copy(both.Was, e.Was)
+			change = &both
 		case change != nil && slices.ContainsFunc(e.Changed, func(path string) bool { return slices.Contains(change.Changed, path) }):
 			overtaken = true
 		}

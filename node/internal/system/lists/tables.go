@@ -77,7 +77,10 @@ type intake struct {
 	rules    *policy.Policy      // p with the organisations of the rows so far
 	units    map[string][]string // the codes of those organisations, by name
 	register *register           // nil where every row is a new record
+	staff    *staff              // nil unless the rows are people
+	cells    []sheet.Cell        // of the row at hand
 	renamed  int                 // user names that were replaced
+	loosely  bool                // a station counts as known under any of its spellings
 }
 
 func (b *Lists) newIntake(p *policy.Policy, mapped sheet.Mapping) *intake {
@@ -197,110 +200,6 @@ func (l *List) pick(b *Lists, key string, synonyms ...string) *sheet.Field {
 func words(v any) []string {
 	s, _ := v.([]string)
 	return s
-}
-
-// roleWords are posts as township lists name them.
-var roleWords = []sheet.Word{
-	{
-		Text: "村书记",
-		Code: domain.RoleVillageCadre,
-	}, {Text: "村主任", Code: domain.RoleVillageCadre}, {Text: "村党支部书记", Code: domain.RoleVillageCadre},
-	{Text: "村委会主任", Code: domain.RoleVillageCadre},
-	{
-		Text: "村文书",
-		Code: domain.RoleVillageCadre,
-	}, {Text: "村两委", Code: domain.RoleVillageCadre}, {Text: "社区干部", Code: domain.RoleVillageCadre},
-	{
-		Text: "专职网格员",
-		Code: domain.RoleGridMember,
-	}, {Text: "兼职网格员", Code: domain.RoleGridMember}, {Text: "网格长", Code: domain.RoleGridMember}, {Text: "人民调解员", Code: domain.RoleMediator},
-	{Text: "专职调解员", Code: domain.RoleMediator}, {Text: "Duty", Code: domain.RoleDutyOfficer},
-	{Text: "指挥室坐席", Code: domain.RoleDutyOfficer}, {Text: "站办所人员", Code: domain.RoleStationOfficer},
-	{Text: "带班领导", Code: domain.RoleLeader}, {Text: "Duty leader", Code: domain.RoleLeader},
-}
-
-// peopleList: accounts with a business role. The three administrators are
-// named at the founding and by one another, never by a list, and no list
-// holds a password.
-func (b *Lists) peopleList(l *List) {
-	l.title = domain.Text{ZH: "人员", EN: "People"}
-	l.pick(b, "username", "用户名", "账号").Required = false // else the phone number, or the name in letters
-	l.pick(b, "name", "人员姓名")
-	l.pick(b, "phone", phoneNames...)
-	l.pick(b, "post", "岗位")
-	role := sheet.Field{Key: "role", Words: roleWords, Title: domain.Text{ZH: "角色", EN: "Role"}, Required: true, Type: sheet.TypeCodes}
-	if t, ok := b.Ledger.Kinds.Embedded.Table("role"); ok {
-		for _, r := range t.Rows() {
-			if !r.Hidden && !domain.Excludes(r.Code.Code, domain.RoleLeader) {
-				role.Codes = append(role.Codes, r.Code)
-			}
-		}
-	}
-	l.Fields = append(
-		l.Fields,
-		role,
-		sheet.Field{Key: "organisation", Title: domain.Text{ZH: "单位", EN: "Organisation"}, Required: true, Type: sheet.TypeOrgs,
-			Synonyms: []string{"所属单位", "所在单位", "村社", "所属村社", "机构"}},
-	)
-	l.row = personRow
-	l.values = b.personValues
-}
-
-func personRow(in *intake, v map[string]any, wrong *errs.InputError) matter.Input {
-	v["name"] = withoutSpacing(records.Text(v["name"]))
-	username := in.loginOf(v, wrong)
-	policy.CheckUsername(wrong, "username", username)
-	if _, taken := in.p.Usernames[username]; taken {
-		wrong.Add("username", "taken", "登录名已有人使用，请换一个", "The user name is taken. Choose another.")
-	}
-	in.once(wrong, "username", username)
-	roles, orgs := words(v["role"]), words(v["organisation"])
-	if len(orgs) != 1 && len(orgs) != len(roles) {
-		wrong.Add("organisation", "one_each", "单位应写一个，或与角色一一对应", "Give one organisation, or one for each role in the same order.")
-		return matter.Input{}
-	}
-	var grants []domain.Grant
-	for i, role := range roles {
-		grants = append(grants, domain.Grant{Role: role, Organisation: orgs[min(i, len(orgs)-1)]})
-	}
-	in.p.CheckGrants(wrong, grants)
-	fields := map[string]any{"username": username, "name": v["name"], "grants": policy.GrantTexts(grants), "must_change": true}
-	for _, key := range []string{"phone", "post"} {
-		if v[key] != nil {
-			fields[key] = v[key]
-		}
-	}
-	return matter.Input{Fields: fields}
-}
-
-// proposeUsername gives who has none their mobile number, which they know by
-// heart, else their name in letters.
-func (in *intake) proposeUsername(name, phone string) string {
-	free := func(s string) bool { return in.p.Usernames[s].IsZero() && in.seen["username\x00"+s] == 0 }
-	if phone = domain.NormalNumber(phone); len(phone) == 11 && phone[0] == '1' && free(phone) {
-		return phone
-	}
-	return policy.ProposeUsername(name, free)
-}
-
-func (b *Lists) personValues(r *domain.Record) (map[string]any, error) {
-	if r.State != "active" || r.Text("username") == records.BreakGlassUser {
-		return nil, nil
-	}
-	var roles, orgs []string
-	for _, g := range r.List("grants") {
-		role, org, _ := strings.Cut(g, "@")
-		if domain.Excludes(role, domain.RoleDutyOfficer) {
-			return nil, nil
-		}
-		roles, orgs = append(roles, role), append(orgs, org)
-	}
-	if !slices.ContainsFunc(orgs, func(o string) bool { return o != orgs[0] }) {
-		orgs = orgs[:min(len(orgs), 1)]
-	}
-	v, err := b.Lookup.PlainValues(r, "username", "name", "phone", "post")
-	v["role"], v["organisation"] = roles, orgs
-	return v, err
 }
 
 // slotHours are the hours of the shifts as the table of slots names them;

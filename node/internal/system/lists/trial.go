@@ -142,7 +142,14 @@ func (t *trial) reader(p *policy.Policy) (_ func(*line) error, err error) {
 	t.in, t.forms = b.newIntake(p, j.mapping), map[string]columnForm{}
 	t.in.bundle, t.in.answers = j.Bundle, j.answers
 	fields, same := j.fixed()
-	if t.conv, err = sheet.NewConverter(j.table, fields, j.mapping, t.in.places.Find, time.UnixMilli(t.now)); err != nil {
+	find := t.in.places.Find
+	if t.in.loosely = j.isSecond(); j.list.id == ListPeople {
+		if j.staff, err = b.readStaff(p, t.caller, j.before); err != nil {
+			return nil, err
+		}
+		t.in.staff, find = j.staff, t.in.findUnit
+	}
+	if t.conv, err = sheet.NewConverter(j.table, fields, j.mapping, find, time.UnixMilli(t.now)); err != nil {
 		return nil, err
 	}
 	if j.law == nil { // The articles that the library has are left out already.
@@ -257,7 +264,7 @@ func (t *trial) tryRecord(l *line, p *passed) {
 	b, c, j, in, values, r := t.box, t.caller, t.job, t.in, l.record.Values, &p.row
 	var wrong errs.InputError
 	in.number, in.files, in.unknown, in.live = l.row.Number, nil, nil, standing{}
-	in.crowds, in.former, in.renamed, in.doubts = 0, 0, 0, nil
+	in.crowds, in.former, in.renamed, in.doubts, in.cells = 0, 0, 0, nil, l.row.Cells
 	isRecent := j.stateOfRecent(values, t.now)
 	read := maps.Clone(values)
 	if j.takesTitleFromContent() && values["content"] != nil {
@@ -268,14 +275,19 @@ func (t *trial) tryRecord(l *line, p *passed) {
 	delete(r.In.Fields, numberColumn)
 	r.files, r.live = slices.Concat(in.files, j.drawn.take(&wrong)), in.live
 	tooManyFiles(r.files, &wrong)
+	if (j.moves || j.isSecond()) && len(wrong.Fields) == 1 && wrong.Fields[0].Code == codeUnitKnown {
+		j.tried--
+		t.leaveOut(l, asideKnown, domain.Text{})
+		return
+	}
 	err := wrong.OrNil()
 	var made *domain.Record
 	if err == nil {
 		t.showInput(l, read, r.In.Fields)
+		made, err = b.rehearse(in, c, j.list, r)
 		for field, why := range in.doubts {
 			l.shown.flag(stateDoubtful, slices.Index(j.mapping, field)+1, why.In(c.Lang))
 		}
-		made, err = b.rehearse(in, c, j.list, r)
 	}
 	if err == nil && len(r.files) > 0 && !j.list.mayAttach(in.p, c, made) {
 		r.files, err = j.drawn.leave(), forbidFiles(in.files)
@@ -290,6 +302,9 @@ func (t *trial) tryRecord(l *line, p *passed) {
 	made.Import = j.view.ID
 	j.remember(b, *r, made)
 	p.remark, p.figures = in.remarkOn(l.record, made), figuresOf(j.list.Def, made)
+	if in.staff != nil && r.update != nil {
+		p.figures.types = nil // Each person's roles count once.
+	}
 	p.figures.overdue, p.figures.recent = b.lateOnArrival(in.p, j.list.Def, made), isRecent
 	for i, key := range j.mapping {
 		if form := t.formOf(key); form.field != nil {
@@ -304,6 +319,9 @@ func (t *trial) tryRecord(l *line, p *passed) {
 func (t *trial) refuse(l *line, err error) {
 	j, lang := t.job, t.caller.Lang
 	say := func(field string, why domain.Text, asked bool) {
+		if field == domain.FieldGrants {
+			field = columnUnit
+		}
 		e := api.ImportError{Message: why.In(lang), Asked: asked}
 		if f := j.list.field(field); f != nil {
 			e.Header = f.Title.In(lang)
@@ -377,7 +395,7 @@ func (t *trial) finishList() ([]domain.Text, error) {
 	j, in := t.job, t.in
 	before := t.twins.conclude()
 	if j.totals.rows+j.view.ErrorCount == 0 {
-		j.nothingNew = len(t.asides) > 0
+		j.nothingNew = len(t.asides) > 0 || j.isSecond()
 		why := domain.Text{ZH: "表头下面没有数据，请检查是否选错了文件或工作表",
 			EN: "There is nothing below the header. Check that it is the right file and sheet."}
 		if j.nothingNew {
@@ -397,7 +415,7 @@ func (t *trial) finishList() ([]domain.Text, error) {
 		}
 	}
 	ledger, err := t.box.ledgerNotes(t.caller, j)
-	return slices.Concat(before, j.law, j.layout, in.register.notes(j.list), j.converted, j.unread(), j.drawnNotes(),
+	return slices.Concat(before, j.law, j.layout, in.register.notes(j.list), in.staff.notes(), j.converted, j.unread(), j.drawnNotes(),
 		j.standingNotes(j.remarks.former), j.remarks.say(j.list), ledger), err
 }
 

@@ -14,20 +14,29 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/lib/sheet"
 )
 
-const fieldParent = "parent"
+const (
+	fieldParent = "parent"
+	// codeUnitKnown marks a row whose unit the box has. A move leaves it out without asking.
+	codeUnitKnown = "unit_known"
+)
+
+var (
+	villageHeadings = []string{"村名", "村社名称", "村名称", "行政村名称", "村社", "村社区", "行政村", "村居", "村居名称", "村", "社区", "社区名称"}
+	stationHeadings = []string{"机构名称", "单位名称", "站所名称", "网格名称", "部门名称", "科室名称", "站办所名称", "站办所", "站所", "部门", "科室", "单位"}
+)
 
 // organisationList: villages, stations and grids under the township, or mediation committees.
 // Who mediates for a committee stands in the list of people, as a role held at it.
 func (b *Lists) organisationList(l *List) {
 	levels := []string{domain.LevelStation, domain.LevelGrid}
-	called := []string{"机构名称", "单位名称", "站所名称", "网格名称", "部门名称", "科室名称", "站办所", "站所", "部门", "科室", "单位"}
+	called := stationHeadings
 	l.title = domain.Text{ZH: "站所和网格", EN: "Stations and grids"}
 	switch l.id {
 	case ListCommittees:
 		levels, called = []string{domain.LevelCommittee}, []string{"机构名称", "单位名称", "调委会名称", "委员会名称"}
 		l.title = domain.Text{ZH: "调解委员会", EN: "Mediation committees"}
 	case ListVillages:
-		levels, called = []string{domain.LevelVillage}, []string{"村名", "村社名称", "村名称", "行政村名称", "村社", "村社区", "行政村", "村居", "村", "社区"}
+		levels, called = []string{domain.LevelVillage}, villageHeadings
 		l.title = domain.Text{ZH: "村（社区）", EN: "Villages"}
 	}
 	keys := []string{"code", "name"}
@@ -53,7 +62,7 @@ func (b *Lists) organisationList(l *List) {
 		l.pick(b, "specialities")
 		keys = append(keys, "specialities")
 	}
-	l.pick(b, "phone", "办公电话", "值班电话", "电话", "联系电话")
+	l.pick(b, "phone", "办公电话", "值班电话", "村委电话", "村委会电话", "座机", "电话", "联系电话").Type = sheet.TypePhone
 	l.pick(b, "point")
 	l.pick(b, "aliases", "旧名称", "原名称")
 	keys = append(keys, fieldParent, "abbr", "phone", "aliases")
@@ -74,8 +83,9 @@ func (b *Lists) organisationList(l *List) {
 
 var (
 	// otherName is a former name, or that of a second office, in brackets: 白鹭村（原鹭山村）.
-	otherName   = regexp.MustCompile(`^(\p{Han}+)[(（](?:原名?)?(\p{Han}+(?:村|社区|办|所|站|中心))[)）]$`)
-	villageKind = regexp.MustCompile(`([村区居场队会]|[^\p{Han}])$`)
+	otherName     = regexp.MustCompile(`^(\p{Han}+)[(（](?:原名?)?(\p{Han}+(?:村|社区|办|所|站|中心))[)）]$`)
+	committeeName = regexp.MustCompile(`(调委会|调解委员会)$`)
+	villageKind   = regexp.MustCompile(`([村区居场队会]|[^\p{Han}])$`)
 )
 
 // organisationRow turns a row into the input that creates the unit.
@@ -87,8 +97,8 @@ func organisationRow(in *intake, v map[string]any, level string, wrong *errs.Inp
 	if level == domain.LevelVillage && !villageKind.MatchString(name) {
 		name += "村"
 	}
-	if phone := records.Text(v["phone"]); phone != "" && !domain.ValidPhone(domain.NormalPhone(phone)) {
-		in.doubts = map[string]domain.Text{"phone": {ZH: "不像一个电话号码；它会向群众公开", EN: "It does not look like one telephone number, and is public."}}
+	if level == domain.LevelStation && v["level"] == nil && committeeName.MatchString(name) { // Offices list it among their stations.
+		level, v["abbr"] = domain.LevelCommittee, cmp.Or(records.Text(v["abbr"]), in.freeAbbr(name))
 	}
 	if v["name"] = name; v["level"] == nil && level == domain.LevelStation && strings.HasSuffix(name, "网格") {
 		v["level"] = domain.LevelGrid
@@ -111,6 +121,19 @@ func organisationRow(in *intake, v map[string]any, level string, wrong *errs.Inp
 		v["point"] = map[string]any{"lng": p.Lng, "lat": p.Lat}
 	}
 	return matter.Input{Fields: v}
+}
+
+// freeAbbr returns the shortest beginning of a committee's name, from two characters, that no other unit's numbers carry.
+func (in *intake) freeAbbr(name string) string {
+	taken := map[string]bool{}
+	for _, o := range in.rules.ByCode {
+		taken[o.Abbr] = true
+	}
+	runes, n := []rune(name), 2
+	for n < len(runes) && taken[string(runes[:n])] {
+		n++
+	}
+	return string(runes[:n])
 }
 
 // withoutSpacing removes the blanks by which a Chinese name is set to the width of its column: 司　法　所.
@@ -136,7 +159,7 @@ func (in *intake) checkVillage(name, parent string, wrong *errs.InputError) {
 	}
 	for _, code := range in.places.Find(name) {
 		if o := in.p.ByCode[code]; o != nil && o.Name != name && (o.Parent == parent || code == parent) {
-			wrong.Add("name", "taken", "本机已有“"+o.Name+"”，请跳过这一行", "The box has "+o.Name+" already. Skip the row.")
+			wrong.Add("name", codeUnitKnown, "本机已有“"+o.Name+"”，请跳过这一行", "The box has "+o.Name+" already. Skip the row.")
 		}
 	}
 }
@@ -182,9 +205,8 @@ func (in *intake) makeUnitCode(parent, name string, wrong *errs.InputError) stri
 		unit := in.p.ByCode[other]
 		exists = exists || unit != nil && unit.Parent == parent && unit.Name == name
 	}
-	if exists {
-		wrong.Add("name", "taken", "这个上级下已有同名机构，请跳过这一行；确是另一个机构的，请填写代码",
-			"The parent has a unit of this name. Skip the row, or give a code if it is another unit.")
+	if exists || in.loosely && len(in.findUnit(name)) > 0 {
+		wrong.Add("name", codeUnitKnown, "这个上级下已有同名机构，请跳过这一行", "The parent has a unit of this name. Skip the row.")
 	}
 	in.once(wrong, "name", code)
 	return code

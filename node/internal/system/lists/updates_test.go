@@ -258,5 +258,8 @@ func TestUnusableLoginsAreReplaced(t *testing.T) {
 	if got := strings.Join(logins, " "); got != "13800000011 13800000012 13800000013 zhousi zhou5" {
 		t.Error(got)
 	}
-	c.refused("people", head+"周三,周三,13800000013,网格员,枫源村\n", "2 2", "已有姓名和手机都相同的账号")
+	if job = c.bring("people", head+"周三,周三,13800000013,网格员,枫源村\n", "1 行是已有的人"); len(job.FirstPasswords) > 0 {
+		t.Errorf("a second login: %+v", job.FirstPasswords)
+	}
+	c.refused("people", head+"zhousan,周三,13800000013,网格员,枫源村\n", "2 2", "已有姓名和手机都相同的人")
 }

@@ -118,7 +118,7 @@ func (j *ImportJob) fixed() ([]sheet.Field, map[string]any) {
 		if v := j.answers[f.Key][wholeTable]; v != "" && !slices.Contains(j.mapping, f.Key) {
 			f.Required, same[f.Key] = false, v
 		}
-		if f.Key == domain.FieldTitle && j.takesTitleFromContent() {
+		if f.Key == domain.FieldTitle && j.takesTitleFromContent() || !j.list.needs(f, j.mapping) {
 			f.Required = false
 		}
 	}
@@ -134,7 +134,7 @@ func (j *ImportJob) takesTitleFromContent() bool {
 func (b *Lists) missing(c policy.Caller, p *policy.Policy, j *ImportJob) []api.ImportQuestion {
 	var out []api.ImportQuestion
 	for _, f := range j.list.Fields {
-		if !f.Required || slices.Contains(j.mapping, f.Key) || j.answers[f.Key][wholeTable] != "" ||
+		if !j.list.needs(&f, j.mapping) || slices.Contains(j.mapping, f.Key) || j.answers[f.Key][wholeTable] != "" ||
 			f.Type != sheet.TypeCode && f.Type != sheet.TypeOrg && (j.list.id != ListRosters || f.Key != "leader") {
 			continue
 		}
@@ -197,7 +197,7 @@ func (b *Lists) choices(c policy.Caller, p *policy.Policy, j *ImportJob, q stran
 
 // doesCasework reports whether a table can mean an account by its person's name. An administrator's login handles nothing.
 func doesCasework(acc *policy.Account) bool {
-	return acc.Active() && acc.Username != records.BreakGlassUser && domain.DoesCasework(acc.Grants)
+	return acc.InService() && acc.Username != records.BreakGlassUser && domain.DoesCasework(acc.Grants)
 }
 
 // alike counts the characters that two names share, per character of the first.

@@ -1,6 +1,7 @@
 package people
 
 import (
+	"cmp"
 	"context"
 	"encoding/hex"
 	"errors"
@@ -97,6 +98,8 @@ func (b *People) Account(c policy.Caller, id envelope.RecordID) (api.Account, er
 
 		SecondFactor: f.Secret != "",
 		Version:      lookup.Version(r),
+		Post:         b.Views.Post(id),
+		Contact:      !acc.HasLogin(),
 	}, nil
 }
 
@@ -113,7 +116,10 @@ func (b *People) accountVersion(c *route.Call) (string, error) {
 // CreateAccount makes an account and gives its first password when none
 // was chosen; it must be changed at the first sign-in.
 func (b *People) CreateAccount(ctx context.Context, c policy.Caller, a policy.NewAccount) (*domain.Record, string, error) {
-	c = c.One()
+	if c = c.One(); a.Contact {
+		r, err := b.createContact(ctx, c, a)
+		return r, "", err
+	}
 	r, err := b.Ledger.FindRequest(c, func(r *domain.Record) bool {
 		return r.Text("username") == strings.ToLower(strings.TrimSpace(a.Username))
 	})
@@ -137,6 +143,27 @@ func (b *People) CreateAccount(ctx context.Context, c policy.Caller, a policy.Ne
 		c.User,
 		audit.Entry{Action: "create_account", ObjectKind: records.KindAccount, Object: r.ID.String(), Result: "ok"},
 	)
+}
+
+// createContact makes a record without a password. Its user name is only reserved, and can be changed with the login.
+func (b *People) createContact(ctx context.Context, c policy.Caller, a policy.NewAccount) (*domain.Record, error) {
+	r, err := b.Ledger.FindRequest(c, func(r *domain.Record) bool {
+		name, _ := b.Lookup.PersonalName(r.ID)
+		return r.Definition.ID == records.KindAccount && name == strings.TrimSpace(a.Name)
+	})
+	if err != nil || r != nil {
+		return r, err
+	}
+	a.Username = cmp.Or(a.Username, b.freeUsername(c, a.Name), b.freeUsername(c, "contact"))
+	in, _, err := b.accountInput(b.Ledger.Policy.Load().TenantOfCaller(c), a, false)
+	if err == nil {
+		r, err = b.Matters.Create(ctx, c, records.KindAccount, "", in)
+	}
+	if err != nil {
+		return nil, err
+	}
+	return r, b.Ledger.AuditUser(c.User,
+		audit.Entry{Action: "add_contact", ObjectKind: records.KindAccount, Object: r.ID.String(), Result: "ok"})
 }
 
 // withPassword gives an account a first password again: the one before was lost
@@ -168,15 +195,18 @@ func (b *People) accountInput(tenant string, a policy.NewAccount, mustChange boo
 	if err := wrong.OrNil(); err != nil {
 		return matter.Input{}, "", err
 	}
-	password := a.Password
-	if password == "" {
-		password = passwords.InitialPassword()
-	}
-	fields := map[string]any{"username": a.Username, "name": a.Name, "grants": policy.GrantTexts(a.Grants),
-		records.FieldPassword: passwords.HashPassword(password), "must_change": mustChange}
+	fields := map[string]any{"username": a.Username, "name": a.Name, "grants": policy.GrantTexts(a.Grants)}
 	if a.Phone != "" {
 		fields["phone"] = a.Phone
 	}
+	if a.Post != "" {
+		fields["post"] = a.Post
+	}
+	if a.Contact {
+		return matter.Input{Fields: fields}, "", nil
+	}
+	password := cmp.Or(a.Password, passwords.InitialPassword())
+	fields[records.FieldPassword], fields["must_change"] = passwords.HashPassword(password), mustChange
 	return matter.Input{Fields: fields}, password, nil
 }
 
@@ -242,7 +272,7 @@ func (b *People) setActive(
 	)
 }
 
-// ResetPassword gives an account a new first password and ends its sessions.
+// ResetPassword gives an account a new first password and ends its sessions. A contact gets a login by it.
 func (b *People) ResetPassword(ctx context.Context, c policy.Caller, id envelope.RecordID) (string, error) {
 	acc, _, err := b.visibleAccount(c, id)
 	if err != nil {
@@ -251,13 +281,16 @@ func (b *People) ResetPassword(ctx context.Context, c policy.Caller, id envelope
 	if id == c.User || acc.Username == records.BreakGlassUser {
 		return "", errs.ErrForbidden // one's own is changed with the old one; codes are on the emergency sheet
 	}
-	password := passwords.InitialPassword()
+	password, action := passwords.InitialPassword(), "reset_password"
+	if !acc.HasLogin() {
+		action = "create_account"
+	}
 	if err := b.SetPassword(ctx, id, password, true); err != nil {
 		return "", err
 	}
 	return password, errors.Join(
 		b.Views.Sessions.EndOf(id, ""),
-		b.Ledger.AuditUser(c.User, audit.Entry{Action: "reset_password", ObjectKind: records.KindAccount, Object: id.String(), Result: "ok"}),
+		b.Ledger.AuditUser(c.User, audit.Entry{Action: action, ObjectKind: records.KindAccount, Object: id.String(), Result: "ok"}),
 	)
 }
 

@@ -28,8 +28,10 @@ type ProposedUsername struct {
 
 // ColleagueDetails changes what it names and leaves the rest. An empty phone removes the number.
 type ColleagueDetails struct {
-	Name  *string `json:"name,omitempty" maxLength:"60"`
-	Phone *string `json:"phone,omitempty" maxLength:"32"`
+	Name     *string `json:"name,omitempty" maxLength:"60"`
+	Phone    *string `json:"phone,omitempty" maxLength:"32"`
+	Post     *string `json:"post,omitempty" maxLength:"40"`
+	Username *string `json:"username,omitempty" maxLength:"32"` // of a contact, before they get a login
 }
 
 // SlipAddress says where a colleague signs in. The QR code holds the phone's address and nothing else.
@@ -46,7 +48,7 @@ func (b *People) colleagueRoutes() []route.Route {
 		route.New(route.Route{Right: managers, Method: route.Post, Path: "/accounts/:id/details", ID: "amendAccount",
 			Repeat:  route.Answer,
 			State:   &route.State{Version: b.accountVersion},
-			Summary: "Change the name or the mobile number of an account"}, route.About(b.amend)),
+			Summary: "Change a colleague's name, mobile number or post"}, route.About(b.amend)),
 		route.New(route.Route{Right: managers, Method: route.Get, Path: "/accounts/address", ID: "getSlipAddress",
 			Query:   []route.Param{{Name: "origin", Kind: route.Text, Max: 200}},
 			Summary: "The addresses and the QR code for a sign-in slip, given the origin under which people reach the box"}, slipAddress),
@@ -54,11 +56,15 @@ func (b *People) colleagueRoutes() []route.Route {
 }
 
 func (b *People) proposeUsername(c *route.Call, in ColleagueName) (ProposedUsername, error) {
+	return ProposedUsername{b.freeUsername(c.Caller, in.Name)}, nil
+}
+
+func (b *People) freeUsername(c policy.Caller, person string) string {
 	p := b.Ledger.Policy.Load()
-	return ProposedUsername{policy.ProposeUsername(in.Name, func(name string) bool {
-		_, taken := p.Holder(p.TenantOfCaller(c.Caller), name)
+	return policy.ProposeUsername(person, func(name string) bool {
+		_, taken := p.Holder(p.TenantOfCaller(c), name)
 		return !taken && name != records.BreakGlassUser
-	})}, nil
+	})
 }
 
 // amend uses a step that accounts have had since the first release, so it needs neither a rules level nor the county.
@@ -76,6 +82,15 @@ func (b *People) amend(c *route.Call, id envelope.RecordID, in ColleagueDetails)
 	}
 	if in.Phone != nil && domain.NormalPhone(*in.Phone) != old.Phone {
 		fields["phone"] = strings.TrimSpace(*in.Phone)
+	}
+	if in.Post != nil && strings.TrimSpace(*in.Post) != old.Post {
+		fields["post"] = strings.TrimSpace(*in.Post)
+	}
+	if in.Username != nil && plainName(*in.Username) != old.Username {
+		if !old.Contact {
+			return api.Account{}, errs.Wrong("username", "has_login", "已开通的账号不能改用户名", "The user name of a login stays.")
+		}
+		fields["username"] = plainName(*in.Username)
 	}
 	if len(fields) == 0 {
 		return old, nil

@@ -18,9 +18,10 @@ func (b *People) routes() []route.Route {
 		route.New(route.Route{Right: managers, Method: route.Get, Path: "/accounts", ID: "listAccounts", Summary: "Every account"},
 			func(c *route.Call, _ route.None) (api.AccountList, error) { return b.Accounts(c.Caller) }),
 		route.New(route.Route{Right: managers, Method: route.Post, Path: "/accounts", ID: "createAccount",
-			Status: http.StatusCreated, Repeat: route.Answer, Summary: "Make an account; gives its first password once"},
+			Status: http.StatusCreated, Repeat: route.Answer, Summary: "Make an account, which gives its first password once, or a contact"},
 			func(c *route.Call, in api.AccountInput) (api.Account, error) {
-				wanted := policy.NewAccount{Username: in.Username, Name: in.Name, Phone: in.Phone, Grants: grants(in.Grants)}
+				wanted := policy.NewAccount{Username: in.Username, Name: in.Name, Phone: in.Phone, Grants: grants(in.Grants),
+					Post: in.Post, Contact: in.Contact}
 				r, password, err := b.CreateAccount(c.Context, c.Caller, wanted)
 				if err != nil {
 					return api.Account{}, err
@@ -70,7 +71,7 @@ func (b *People) routes() []route.Route {
 				return b.Account(c.Caller, id)
 			})),
 		route.New(route.Route{Right: managers, Method: route.Post, Path: "/accounts/:id/password", ID: "passwordAccount",
-			Repeat: route.Answer, Summary: "Account: password"},
+			Repeat: route.Answer, Summary: "Account: a new first password, which gives a contact a login"},
 			route.About(func(c *route.Call, id envelope.RecordID, _ route.None) (api.Account, error) {
 				password, err := b.ResetPassword(c.Context, c.Caller, id)
 				if err != nil {

@@ -227,6 +227,6 @@ func (w *SignInWays) try(ctx context.Context, d dial.Dialer) error {
 // vouchable: administrators and the emergency account have their own passwords alone, so that
 // whoever runs another server does not run the box.
 func (b *People) vouchable(acc *policy.Account) bool {
-	return acc != nil && acc.Tenant == b.Ledger.Organisation() && acc.Username != records.BreakGlassUser &&
+	return acc != nil && acc.HasLogin() && acc.Tenant == b.Ledger.Organisation() && acc.Username != records.BreakGlassUser &&
 		!slices.ContainsFunc(domain.AdminRoles(), func(role string) bool { return policy.HasRole(acc.Grants, role) })
 }

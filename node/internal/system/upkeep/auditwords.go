@@ -30,6 +30,7 @@ var sentences = map[string]domain.Text{
 	"deny_accusation": {ZH: "填写{object}时确认不是举报", EN: "Said that it is no accusation when writing on {object}"},
 	"data_review":     {ZH: "为个人信息申请审核了{object}", EN: "Reviewed {object} for a personal data request"},
 	"data_answer":     {ZH: "打印了{object}的答复书", EN: "Printed the answer to {object}"},
+	"add_contact":     {ZH: "把{object}加进了通讯录", EN: "Added {object} as a contact"},
 	"create_account":  {ZH: "新建了{object}的账号", EN: "Made the account of {object}"},
 	"amend_account":   {ZH: "修改了{object}的{field}", EN: "Changed {field} of {object}"},
 	"disable_account": {ZH: "停用了{object}的账号", EN: "Disabled the account of {object}"},
