@@ -11,7 +11,7 @@ const pages = [
     '/app', '/app/new', '/app/decisions', '/app/records', '/app/records?show=map', '/app/records?view=tickets', '/app/contacts',
     '/app/registers', '/app/overview', '/app/reports', '/app/leader', '/app/analysis', '/app/assessment', '/app/rewards', '/app/duty',
     '/app/duty/now', '/app/duty/roster', '/app/duty/timeline', '/app/rounds', '/app/callouts', '/app/import', '/app/window',
-    '/app/account', '/app/admin/health',
+    '/app/account', '/app/admin/health', '/app/modules',
   ]],
   ['leader', ['/app/approvals']],
   ['sysadmin', [

@@ -31,6 +31,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/feature/masterdata"
 	"github.com/fengqiao/fengqiao/node/internal/feature/matterlist"
 	"github.com/fengqiao/fengqiao/node/internal/feature/mediation"
+	"github.com/fengqiao/fengqiao/node/internal/feature/modules"
 	"github.com/fengqiao/fengqiao/node/internal/feature/notices"
 	"github.com/fengqiao/fengqiao/node/internal/feature/open311"
 	"github.com/fengqiao/fengqiao/node/internal/feature/outbox"
@@ -149,6 +150,7 @@ func (b *Box) addParts() {
 	succession.New(a, reg)
 	rounds.Register(reg)
 	fieldwork.New(a, reg)
+	modules.New(a, reg, func() bool { return len(f.Wall.Displays().Items) > 0 })
 
 	// These exchange data with other systems.
 	integrations := integration.New(a, reg)

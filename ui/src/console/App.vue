@@ -10,6 +10,7 @@ import { askEarly } from '../shared/early'
 import { lang, t } from '../shared/i18n'
 import { silent, useSound } from '../shared/sound'
 import { useBell } from '../shared/stores/bell'
+import { useModules } from '../shared/stores/modules'
 import { useSession } from '../shared/stores/session'
 import { useWorkbench } from '../shared/stores/workbench'
 import { homeOf } from './frame/nav'
@@ -26,6 +27,7 @@ const session = useSession()
 const workbench = useWorkbench()
 workbench.brief = true
 const bell = useBell()
+const modules = useModules()
 const locale = computed(() => (lang.value === 'en' ? enElement : zhElement))
 
 function refresh() {
@@ -42,12 +44,14 @@ useTitle()
 const { ready, problem, start } = useApp(refresh, async () => {
   if (!session.onlyAdmin && router.options.history.location === '/') askEarly()
   const atRoot = router.options.history.location === '/'
-  await router.isReady()
+  await Promise.all([router.isReady(), modules.load()])
   if (atRoot && (await mustStart(session))) await router.replace('/start')
   else if (router.currentRoute.value.path === '/') await router.replace(homeOf(session))
   preload(routes)
 })
 useSound(() => ready.value)
+// What was entered on the last page, here or by a colleague, may have put a module to use.
+router.afterEach((to, from) => { if (ready.value && to.path !== from.path) void modules.load() })
 </script>
 
 <template>

@@ -79,7 +79,7 @@ const exportMatters = () => task.run(async () => {
     />
     <div class="fill-rest noprint">
       <InboxTable ref="table" :key="filter?.id" v-model:selected="selected" class="queue" :label="title" :groups="shown">
-        <EmptyState :text="`✓ ${empty}`" />
+        <EmptyState :text="`✓ ${empty}`"><slot name="empty" /></EmptyState>
       </InboxTable>
       <details v-if="shelf.length" class="shelf noprint">
         <summary>{{ t('inbox.shelf', { n: shelf[0].count }) }} <span class="soft small">{{ t('inbox.clockRuns') }}</span></summary>

@@ -23,7 +23,7 @@ export function builtIn(s: Session): ViewSlot[] {
   const views: ViewSlot[] = [
     { id: 'all', order: 1, title: () => t('view.everything'), filter: { open }, when: () => mediates(s) || petitions },
     { id: 'disputes', order: 20, title: () => t('view.disputes'), filter: { topic: 'disputes', open }, when: runsTownship,
-      menu: !s.has('leader') },
+      menu: !s.has('leader'), module: 'disputes' },
     { id: 'responsible', order: 25, title: () => t('view.responsible'), filter: { topic: 'responsible', open },
       when: () => s.has('leader'), menu: true },
     { id: 'mediation', order: 30, title: () => t('view.mediation'), filter: { family: 'mediation', open },

@@ -6,6 +6,7 @@ import { api } from '../shared/api'
 import type { Schemas } from '../shared/behind'
 import { useFreshness } from '../shared/resource'
 import type { ViewSlot } from '../shared/slots/views'
+import { useModules } from '../shared/stores/modules'
 import { useSession } from '../shared/stores/session'
 import { useWorkbench } from '../shared/stores/workbench'
 import { builtIn } from './builtin'
@@ -21,6 +22,8 @@ export interface MenuView {
   count?: number
   /** There are more than the box counted. */
   more?: boolean
+  /** It is empty and unused, so only the search box and the list's chooser offer it. */
+  hidden: boolean
 }
 
 const saved = shallowRef<{ of?: string; items: Schemas['SavedView'][] }>({ items: [] })
@@ -42,6 +45,7 @@ export function allViews(): ListView[] {
     .filter((view) => !view.when || view.when(session)).sort((a, b) => a.order - b.order)
 }
 export const addressOf = (view: ListView) => (view.order === 0 ? '/records' : `/records?view=${view.id}`)
+export const isHidden = (view: ListView, count = 0) => !count && !view.saved && !(view.module && useModules().shown(view.module))
 
 /** The box counts at most this often for one page, however fast matters change. */
 const countPause = 3000
@@ -78,5 +82,6 @@ export function useListViews() {
   return computed<MenuView[]>(() => shown.value.map((view) => ({
     id: view.id, title: (view.saved ? '☆ ' : '') + view.title(), to: addressOf(view),
     count: counts.value[view.id]?.n, more: counts.value[view.id]?.more,
+    hidden: isHidden(view, counts.value[view.id]?.n),
   })))
 }

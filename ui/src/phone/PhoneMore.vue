@@ -1,9 +1,10 @@
 <script setup lang="ts">
 // The foot of my day: the other pages, and how this phone looks and is reached.
-import { computed } from 'vue'
+import { computed, ref } from 'vue'
 import FeatureSlot from '../kit/FeatureSlot.vue'
 import { pages } from '../shared/features'
 import { say } from '../shared/i18n'
+import { useModules } from '../shared/stores/modules'
 import { useSession } from '../shared/stores/session'
 import { looks } from '../shared/offline/looks'
 import { opensOffline } from '../shared/offline/worker'
@@ -12,7 +13,11 @@ import { contextOf, slots } from './frameslots'
 
 const session = useSession()
 const context = contextOf()
-const own = computed(() => pages.filter((p) => p.phone && p.may?.(session)))
+const modules = useModules()
+const asked = ref(modules.items.length > 0)
+void modules.load().then(() => { asked.value = true })
+const own = computed(() =>
+  pages.filter((p) => p.phone && (p.may?.(session) ?? true) && (!p.module || (asked.value && modules.shown(p.module)))))
 </script>
 
 <template>

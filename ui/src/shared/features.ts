@@ -19,6 +19,12 @@ export interface Link {
   order?: number
   /** It belongs to its place and the search box finds it, but it has no tab. */
   unlisted?: boolean
+  /** The address of the tab of which this unlisted address is a part. */
+  partOf?: string
+  /** Until this module is used or switched on, the link has no tab. Its address and the search box still lead there. */
+  module?: string
+  /** The page shows what these links lead to, so it has a tab only while the module of one of them is shown. */
+  gathers?: () => Link[]
   /** The initials of the Chinese title. */
   initials?: string
   /** Other words by which the search box finds it, such as the tasks that are done there. */

@@ -6,6 +6,7 @@ import EmptyState from '../../kit/EmptyState.vue'
 import LoadState from '../../kit/LoadState.vue'
 import PageHead from '../../kit/PageHead.vue'
 import PrintButton from '../../kit/PrintButton.vue'
+import WhatNext from '../../kit/WhatNext.vue'
 import { findContacts, useContacts, type Contact } from '../../shared/contacts'
 import { handedWords } from '../../shared/handed'
 import { t } from './words'
@@ -34,7 +35,9 @@ const groups = computed(() => (['units', 'villages', 'people'] as const)
   <div v-if="!loaded" class="card"><LoadState :problem="problem" :rows="8" @retry="load" /></div>
   <div v-else class="pile">
     <p v-if="problem" class="error" role="alert">{{ problem }}</p>
-    <EmptyState v-if="!found.length" class="card" :text="t(lines.length ? 'contacts.none' : 'contacts.empty')" />
+    <EmptyState v-if="!found.length" class="card" :text="t(lines.length ? 'contacts.none' : 'contacts.empty')">
+      <WhatNext />
+    </EmptyState>
     <section v-for="group in groups" :key="group.id" class="card contacts">
       <h2>{{ group.title }} <span class="num soft small">{{ group.lines.length }}</span></h2>
       <ul>

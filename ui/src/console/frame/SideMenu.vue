@@ -7,14 +7,20 @@ import { letters } from '../keys'
 import { currentOf, isMain, type Entry, type Place } from './nav'
 import { t } from './words'
 
-const props = defineProps<{ menu: Place[]; views: (Entry & { id: string })[]; current?: Place; mayBegin: boolean }>()
+type View = Entry & { id: string; hidden: boolean }
+const props = defineProps<{ menu: Place[]; views: View[]; current?: Place; mayBegin: boolean }>()
 defineEmits<{ help: [] }>()
 const route = useRoute()
 const session = useSession()
 const settings = computed(() => props.menu.find((place) => place.id === 'settings'))
+/** Administration unfolds while one of the settings is open. */
+const administration = computed(() => (props.current?.id === 'settings' || props.current?.underSettings
+  ? props.menu.filter((place) => place.underSettings && place.tabs.length)
+  : []))
+const shownViews = computed(() => props.views.filter((view) => !view.hidden || view === currentOf(props.views, route.fullPath)))
 /** The list has no tabs: its views and the other pages of its place stand under it in the menu. */
 const below = computed<(Entry & { id?: string })[]>(() =>
-  [...props.views, ...props.menu.find((p) => p.id === 'matters')?.tabs.slice(1) ?? []])
+  [...shownViews.value, ...props.menu.find((p) => p.id === 'matters')?.tabs.slice(1) ?? []])
 const currentBelow = computed(() => currentOf(below.value, route.fullPath))
 const marks = (on: boolean) => ({ class: { current: on }, 'aria-current': on ? ('page' as const) : undefined })
 </script>
@@ -41,6 +47,9 @@ const marks = (on: boolean) => ({ class: { current: on }, 'aria-current': on ? (
     </nav>
     <div class="foot">
       <RouterLink v-if="settings" :to="settings.to" v-bind="marks(current?.id === 'settings')">{{ settings.text }}</RouterLink>
+      <RouterLink v-for="place in administration" :key="place.id" class="view" :to="place.to" v-bind="marks(place.id === current?.id)">
+        {{ place.text }}
+      </RouterLink>
       <button type="button" @click="$emit('help')">
         <span class="grow">{{ t('frame.help') }}</span> <small aria-hidden="true">{{ letters.help }}</small>
       </button>

@@ -1,7 +1,10 @@
-import { describe, expect, it } from 'vitest'
+import { afterEach, describe, expect, it } from 'vitest'
+import { allViews, isHidden } from '../../list/views'
 import { pages } from '../../shared/features'
+import { useModules } from '../../shared/stores/modules'
+import { useReference } from '../../shared/stores/reference'
 import { useSession } from '../../shared/stores/session'
-import type { Session } from '../../shared/types'
+import type { Catalogue, Session } from '../../shared/types'
 import { destinations, fitting, isNamed } from './commands'
 import { currentOf, homeOf, isMain, menuOf, whereIs } from './nav'
 
@@ -14,6 +17,8 @@ const administrators = ['system_admin', 'security_admin', 'audit_admin']
 const everybody = [
   ...Array.from({ length: 2 ** business.length - 1 }, (_, n) => business.filter((_, bit) => (n + 1) & (1 << bit))),
   ...administrators.map((role) => [role]),
+  administrators,
+  [...administrators, 'duty_officer'],
 ]
 
 function signIn(roles: string[], county = false) {
@@ -30,8 +35,9 @@ describe('the menu', { timeout: 60_000 }, () => {
       for (const county of [false, true]) expect(menuOf(signIn(roles, county)).filter(isMain).length, roles.join()).toBeLessThanOrEqual(7)
   })
   it('takes no page from a person who gets a further role', () => {
-    const same = (address: string) => (address === '/' ? '/workbench' : address)
-    const ofRole = new Map(business.map((role) => [role, addresses([role], true).map(same)]))
+    // An administrator has pages of their own for other systems and the public window.
+    const same = (address: string) => (address === '/' ? '/workbench' : address.replace(/^\/admin(?=\/(systems|window))/, ''))
+    const ofRole = new Map([...business, ...administrators].map((role) => [role, addresses([role], true).map(same)]))
     for (const roles of everybody.filter((held) => held.length > 1)) {
       const offered = addresses(roles, true).map(same)
       expect(roles.flatMap((role) => ofRole.get(role)!).filter((address) => !offered.includes(address)), roles.join()).toEqual([])
@@ -59,11 +65,65 @@ describe('the menu', { timeout: 60_000 }, () => {
     const menu = menuOf(signIn(['duty_officer']))
     const found = (address: string) => `${whereIs(menu, address)?.place.id} ${whereIs(menu, address)?.tab?.to}`
     expect(['/', '/workbench', '/duty', '/duty/now', '/reports/2026-11', '/import?kind=x', '/r/1'].map(found)).toEqual([
-      'workbench /', 'workbench /', 'duty /duty', 'duty /duty/now', 'figures /reports', 'matters undefined', 'undefined undefined',
+      'workbench /', 'workbench /', 'duty /duty/now', 'duty /duty/now', 'figures /reports', 'matters undefined', 'undefined undefined',
     ])
     const views = [{ to: '/records?view=a' }, { to: '/records?view=ab' }]
     expect(currentOf(views, '/records?show=map&view=a')).toBe(views[0])
     expect(currentOf(views, '/records')).toBeUndefined()
+  })
+})
+
+describe('the menu of a new box', () => {
+  const registers = ['shelter', 'work_plan', 'typical_case']
+  const modules = () => [...registers, ...[...pages, ...allViews()].flatMap(({ module }) => module ?? [])]
+  function use(...used: string[]) {
+    signIn(['duty_officer'])
+    useModules().items = modules().map((id) => ({ id, used: used.includes(id), on: false }))
+    const kinds = registers.map((id) => ({
+      id, family: 'register', title: { zh: id, en: id }, columns: ['title'], readers: ['duty_officer'], steps: [],
+    }))
+    useReference().catalogue = { kinds, tables: {} } as unknown as Catalogue
+  }
+  afterEach(() => {
+    useModules().items = []
+    useReference().catalogue = null
+  })
+  /** The side menu has the main places, the list's views and the settings. Pages are all their tabs, and those views. */
+  function count(roles: string[]) {
+    const menu = menuOf(signIn(roles)).filter((place) => isMain(place) || place.id === 'settings')
+    const views = allViews().filter((view) => view.menu && !isHidden(view, 0)).length
+    return { entries: menu.length + views, pages: menu.flatMap((place) => place.tabs).length + views }
+  }
+
+  it('gives the clerk at most 6 entries and 12 pages, also with a register in use', () => {
+    use('shelter')
+    expect(count(['duty_officer']).entries).toBeLessThanOrEqual(6)
+    expect(count(['duty_officer']).pages).toBeLessThanOrEqual(12)
+    expect(count([...administrators, 'duty_officer']).entries).toBeLessThanOrEqual(6)
+  })
+  it('gains a tab when its module is used', () => {
+    const tabs = () => menuOf(signIn(['duty_officer'])).flatMap((place) => place.tabs.map((tab) => tab.to))
+    use()
+    const before = tabs()
+    use('rounds', 'sensors', 'shelter')
+    expect(tabs().filter((to) => !before.includes(to))).toEqual(['/sensors', '/rounds', '/registers?register=work_plan', '/registers'])
+  })
+  it('leaves every hidden page to the search box', () => {
+    for (const roles of [['duty_officer'], ['leader'], ['mediator'], ['system_admin'], [...administrators, 'duty_officer']]) {
+      const found = () => new Set(menuOf(signIn(roles)).flatMap((place) => [...place.tabs, ...place.unlisted]).map((entry) => entry.to))
+      use(...modules())
+      const all = found()
+      use()
+      expect(found(), roles.join()).toEqual(all)
+    }
+    expect(fitting(destinations(menuOf(signIn(['duty_officer'])), []).map((e) => ({ ...e, run: () => e.to })), '巡查')[0].run())
+      .toBe('/rounds')
+  })
+  it('has the desk’s places for a sole administrator who works the desk, and administration under the settings', () => {
+    const main = (roles: string[]) => menuOf(signIn(roles)).filter(isMain).map((place) => place.id)
+    const both = [...administrators, 'duty_officer']
+    expect(main(both)).toEqual(main(['duty_officer']))
+    expect(menuOf(signIn(both)).filter((place) => place.underSettings).map((place) => place.id)).toEqual(main(administrators))
   })
 })
 

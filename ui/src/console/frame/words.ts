@@ -19,6 +19,7 @@ export const t = dictionary({
   'place.person': { zh: '我的账号', en: 'My account' },
   'place.health': { zh: '运行状态', en: 'Health' },
   'place.organisations': { zh: '组织机构', en: 'Organisations' },
+  'place.people': { zh: '单位和人员', en: 'Units and people' },
   'place.rules': { zh: '业务设置', en: 'Work settings' },
   'place.systems': { zh: '系统对接', en: 'Integrations' },
   'place.displays': { zh: '大屏', en: 'Displays' },

@@ -5,6 +5,7 @@ import { useRoute, useRouter } from 'vue-router'
 import EmptyState from '../../kit/EmptyState.vue'
 import LoadState from '../../kit/LoadState.vue'
 import PageHead from '../../kit/PageHead.vue'
+import WhatNext from '../../kit/WhatNext.vue'
 import { useListAddress } from '../../list/address'
 import BulkBar from '../../list/BulkBar.vue'
 import { allColumns, columnOf, isLoaded, paperColumns, useChosenColumns, usualColumns, type ColumnId } from '../../list/columns'
@@ -154,6 +155,7 @@ function narrow(by: string, code: string) {
         />
         <EmptyState v-else-if="!rows.length" :text="t(lacksChinese(words) ? 'search.chineseOnly' : words ? 'notFound' : 'list.none')">
           <button v-if="filter.open" type="button" class="btn" @click="set({ open: '' })">{{ t('withClosed') }}</button>
+          <WhatNext v-if="!viewId && !words && !narrowed" matters />
         </EmptyState>
         <MatterTable
           v-else v-model:selected="selected" v-model:sort="sort" :class="{ searched: words }" sortable :label="heading" :rows="rows"

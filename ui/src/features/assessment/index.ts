@@ -5,6 +5,7 @@ const roles = ['leader', 'county_officer', 'duty_officer', 'station_officer', 'j
 export const pages: Page[] = [
   {
     path: 'assessment',
+    module: 'assessment',
     title: { zh: '考核', en: 'Assessment' },
     at: ['figures'],
     order: 5,

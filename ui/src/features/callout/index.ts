@@ -3,6 +3,7 @@ import type { Page } from '../../shared/features'
 export const pages: Page[] = [
   {
     path: 'callouts',
+    module: 'callouts',
     title: { zh: '应急调度', en: 'Call-outs' },
     at: ['duty'],
     order: 5,
@@ -15,6 +16,7 @@ export const pages: Page[] = [
   },
   {
     path: 'admin/gateway',
+    module: 'systems',
     title: { zh: '短信语音网关', en: 'Gateway' },
     at: ['systems'],
     order: 2,

@@ -4,6 +4,7 @@ import { registerLink } from '../../shared/registerlink'
 export const pages: Page[] = [
   {
     path: 'practice',
+    module: 'disputes',
     title: { zh: '类案比较', en: 'Compare practice' },
     at: ['cases', 'figures'],
     order: 7,

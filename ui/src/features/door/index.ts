@@ -3,6 +3,7 @@ import type { Page } from '../../shared/features'
 export const pages: Page[] = [
   {
     path: 'admin/systems',
+    module: 'systems',
     title: { zh: '外部系统', en: 'Other systems' },
     at: ['systems'],
     order: 1,
@@ -14,16 +15,18 @@ export const pages: Page[] = [
   },
   {
     path: 'systems',
+    module: 'systems',
     title: { zh: '外部系统', en: 'Other systems' },
     at: ['settings'],
     order: 4,
     initials: 'wbxt',
-    may: (session) => session.runsDesk,
+    may: (session) => session.runsDesk && !session.has('system_admin'),
     manual: 'systems#what-goes-out',
     view: () => import('./SystemsView.vue'),
   },
   {
     path: 'sensors',
+    module: 'sensors',
     title: { zh: '监测预警', en: 'Sensors' },
     at: ['duty', 'rounds'],
     order: 8,

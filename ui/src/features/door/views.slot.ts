@@ -9,6 +9,7 @@ export const slots: ViewSlot[] = [{
   filter: { source: 'hotline', open: 'true' },
   when: (session) => session.has('duty_officer', 'leader'),
   menu: true,
+  module: 'tickets',
   tools: [later(() => import('./TicketTools.vue'))],
   action: later(() => import('./TicketAction.vue')),
   about: 'tickets',

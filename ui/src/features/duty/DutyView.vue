@@ -1,54 +1,42 @@
 <script setup lang="ts">
-// Who is on duty, and the signed handover.
-import { computed } from 'vue'
-import { useRouter } from 'vue-router'
-import LoadState from '../../kit/LoadState.vue'
+// The desk's one page: what is going on, and the log below it. The form of the handover lists what is going on itself,
+// so it takes the place of the board while it is open. The address says what is open.
+import { computed, useTemplateRef, watch } from 'vue'
+import { useRoute } from 'vue-router'
 import PageHead from '../../kit/PageHead.vue'
 import PrintButton from '../../kit/PrintButton.vue'
-import { api } from '../../shared/api'
-import { useResource } from '../../shared/resource'
+import { later } from '../../shared/later'
 import { useSession } from '../../shared/stores/session'
-import { useWorkbench } from '../../shared/stores/workbench'
-import DutyCard from './DutyCard.vue'
-import HandoverPanel from './HandoverPanel.vue'
-import RollCallPanel from './RollCallPanel.vue'
-import { toHandOver } from './shifts'
+import LogPanel from './LogPanel.vue'
+import NowBoard from './NowBoard.vue'
+import ShiftChange from './ShiftChange.vue'
 import { t } from './words'
 
-const router = useRouter()
+const TimelinePanel = later(() => import('./TimelinePanel.vue'))
+const route = useRoute()
 const session = useSession()
-const workbench = useWorkbench()
-const { data, problem, trace, load } = useResource(async () => {
-  const [duty, roster] = await Promise.all([api.get('/duty'), api.get('/duty/roster')])
-  return { duty, roster: roster.items }
-}, [() => workbench.tick])
-const leaving = computed(() => data.value && toHandOver(data.value.roster, data.value.duty))
+const handing = computed(() => route.name === 'duty')
+const wholeLog = computed(() => route.name === 'duty/timeline')
+const log = useTemplateRef('log')
+watch([wholeLog, log], () => { if (wholeLog.value) log.value?.scrollIntoView() })
 </script>
 
 <template>
-  <PageHead>
-    <PrintButton
-      v-if="session.runsDesk" href="/api/v1/duty/outage" word="/api/v1/duty/outage/docx" :text="t('duty.sheet')" :title="t('duty.sheetWhy')"
-    />
+  <PageHead :hint="handing ? undefined : t('now.hint')">
+    <template v-if="session.runsDesk">
+      <PrintButton href="/api/v1/duty/outage" word="/api/v1/duty/outage/docx" :text="t('duty.sheet')" :title="t('duty.sheetWhy')" />
+      <RouterLink v-if="!handing" class="btn main" to="/duty">{{ t('duty.handover') }}</RouterLink>
+    </template>
   </PageHead>
-  <div v-if="!data" class="card"><LoadState :problem="problem" :trace="trace" :rows="8" @retry="load" /></div>
-  <div v-else class="duty">
-    <p v-if="problem" class="error" role="alert">{{ problem }}</p>
-    <HandoverPanel
-      v-if="session.runsDesk && leaving" :key="leaving.id" :shift="leaving" :href="(id) => `/app/r/${id}`" now="/app/duty/now"
-      @done="load" @taken="router.push('/duty/now')"
-    />
-    <div class="pile">
-      <DutyCard :duty="data.duty" />
-      <RollCallPanel v-if="session.has('leader') && data.duty.shift?.state === 'on'" :shift="data.duty.shift" @done="load" />
-    </div>
+  <ShiftChange v-if="handing" />
+  <NowBoard v-else :href="(id) => `/app/r/${id}`" />
+  <div v-if="session.runsDesk" ref="log" class="pile log">
+    <LogPanel />
+    <div v-if="wholeLog"><TimelinePanel /></div>
+    <p v-else><RouterLink class="btn" to="/duty/timeline">{{ t('night.title') }}</RouterLink></p>
   </div>
 </template>
 
 <style scoped>
-.duty { display: grid; grid-template-columns: minmax(0, 2fr) minmax(300px, 1fr); gap: var(--gap); align-items: start; }
-.duty > .error { grid-column: 1 / -1; }
-@media (max-width: 1100px) {
-  .duty { grid-template-columns: minmax(0, 1fr); }
-}
+.log { margin-top: var(--gap); scroll-margin-top: 56px; }
 </style>

@@ -2,14 +2,17 @@
 // The shifts from now on; those before are folded away, latest first.
 import { computed } from 'vue'
 import DataTable from '../../kit/DataTable.vue'
+import EmptyState from '../../kit/EmptyState.vue'
 import type { Column } from '../../kit/table'
 import { serverNow } from '../../shared/live'
+import { useSession } from '../../shared/stores/session'
 import type { DutyLoad, Shift } from '../../shared/types'
 import ShiftTable from './ShiftTable.vue'
 import { t } from './words'
 
 const near = 14 // shifts that stand open
 const props = defineProps<{ shifts: Shift[]; loads: DutyLoad[] }>()
+const session = useSession()
 // A shift that somebody stands in lasts until it is taken over.
 const stands = (s: Shift) => ['on', 'handing_over'].includes(s.state)
 const over = (s: Shift) => !stands(s) && (s.state !== 'planned' || s.end <= serverNow.value)
@@ -27,7 +30,9 @@ const columns = computed<Column<DutyLoad>[]>(() => [
 <template>
   <section class="card roster">
     <ShiftTable v-if="coming.length" :label="t('duty.roster')" :shifts="coming.slice(0, near)" :current="current" />
-    <p v-else class="soft">{{ t('duty.noRoster') }}</p>
+    <EmptyState v-else :text="t(session.runsDesk ? 'duty.noRoster' : 'duty.noRosterYet')">
+      <RouterLink v-if="session.runsDesk" class="btn main" to="/import?kind=rosters">{{ t('duty.importRoster') }}</RouterLink>
+    </EmptyState>
     <details v-if="coming.length > near">
       <summary>{{ t('duty.later', { n: coming.length - near }) }}</summary>
       <ShiftTable :label="t('duty.later', { n: coming.length - near })" :shifts="coming.slice(near)" />

@@ -1,26 +1,40 @@
 import type { Page } from '../../shared/features'
 
+// The first three are one page, opened as it is, with the form of the handover, or at its log.
 export const pages: Page[] = [
   {
     path: 'duty/now',
-    title: { zh: '当前态势', en: 'Right now' },
+    title: { zh: '值班', en: 'On duty' },
     at: ['duty'],
     order: 1,
-    initials: 'dqts',
-    also: '现在的情况',
+    initials: 'zb',
+    also: '当前态势 dqts 现在的情况',
     may: (session) => session.runsDesk,
     manual: 'emergency',
-    view: () => import('./NowView.vue'),
+    view: () => import('./DutyView.vue'),
   },
   {
     path: 'duty',
     title: { zh: '交接班', en: 'Handover' },
     at: ['duty'],
-    order: 2,
+    unlisted: true,
+    partOf: '/duty/now',
     initials: 'jjb',
     also: '交班 接班 查岗 应急通讯单',
     may: (session) => session.runsDesk,
     manual: 'handover',
+    view: () => import('./DutyView.vue'),
+  },
+  {
+    path: 'duty/timeline',
+    title: { zh: '值班日志', en: 'Duty log' },
+    at: ['duty'],
+    unlisted: true,
+    partOf: '/duty/now',
+    initials: 'zbrz',
+    also: '值班纪事 记一条日志 timeline',
+    may: (session) => session.runsDesk,
+    manual: 'duty#at-night',
     view: () => import('./DutyView.vue'),
   },
   {
@@ -32,16 +46,5 @@ export const pages: Page[] = [
     also: '值班表 谁值班',
     manual: 'handover',
     view: () => import('./RosterView.vue'),
-  },
-  {
-    path: 'duty/timeline',
-    title: { zh: '值班日志', en: 'Duty log' },
-    at: ['duty'],
-    order: 4,
-    initials: 'zbrz',
-    also: '值班纪事 记一条日志 timeline',
-    may: (session) => session.runsDesk,
-    manual: 'duty#at-night',
-    view: () => import('./TimelineView.vue'),
   },
 ]

@@ -1,8 +1,10 @@
 <script setup lang="ts">
 // The week, where it burns and who is late. Every figure opens its matters.
-import { ref, watch } from 'vue'
+import { computed, ref, watch } from 'vue'
 import { api } from '../../shared/api'
+import EmptyState from '../../kit/EmptyState.vue'
 import LoadState from '../../kit/LoadState.vue'
+import WhatNext from '../../kit/WhatNext.vue'
 import { lazy } from '../../shared/pending'
 import { onPhone } from '../../shared/place'
 import { useResource } from '../../shared/resource'
@@ -29,6 +31,7 @@ const townships = ref<Value[]>([])
 watch(data, (page) => {
   if (page?.scope.county) townships.value = page.places.filter((p) => !p.unknown).map((p) => p.open)
 })
+const quiet = computed(() => data.value?.week.every((w) => w.days.every((n) => !n)) && data.value.now.every((v) => !v.n))
 const tones: Record<string, string> = { overdue: 'red', emergencies: 'red', awaiting: 'amber' }
 const tall = (n: number, days: number[]) => ({ height: `${2 + (30 * n) / Math.max(1, ...days)}px` })
 </script>
@@ -45,6 +48,7 @@ const tall = (n: number, days: number[]) => ({ height: `${2 + (30 * n) / Math.ma
       </span>
       <AsOf :scope="data.scope" />
     </div>
+    <EmptyState v-if="quiet && !onPhone" class="card" :text="t('quiet')"><WhatNext :matters="session.runsDesk" /></EmptyState>
     <div class="tiles">
       <FigureTile v-for="w in data.week" :key="w.value.code" :value="w.value" :title="t('thisWeek', { what: w.value.title })">
         <span class="days"><i v-for="(n, i) in w.days" :key="i" :class="{ last: i < 7 }" :style="tall(n, w.days)" /></span>

@@ -16,6 +16,7 @@ export const t = dictionary({
   oldest: { zh: '7 天以上', en: 'longer' },
   rising: { zh: '上升类别', en: 'Rising types' },
   againstFour: { zh: '近四周比前四周', en: 'four weeks against the four before' },
+  quiet: { zh: '最近没有事项。这里的数字都从登记的事项算出，不用另填。', en: 'No recent matters. These figures come from the matters that are registered.' },
   nothingRises: { zh: '没有明显增多的类别', en: 'No type has clearly risen' },
   quality: { zh: '办理质效', en: 'Quality of work' },
   fourWeeks: { zh: '近四周', en: 'last four weeks' },

@@ -30,7 +30,7 @@ export const links = (): Link[] => [
     path: 'import',
     title: { zh: '导入和迁入', en: 'Import' },
     at: ['data', 'accounts'],
-    order: 2,
+    order: 3,
     initials: 'drhqr',
     also: '多表导入 迁入 表格 excel',
     may: (session) => session.has('system_admin', 'security_admin'),

@@ -15,7 +15,7 @@ export const pages: Page[] = [
   {
     path: 'admin/duties',
     title: { zh: '管理员分工', en: 'Administrators’ duties' },
-    at: ['accounts'],
+    at: ['accounts', 'organisations'],
     unlisted: true,
     initials: 'glyfg',
     also: '三员分立 separate',

@@ -87,7 +87,7 @@ const enable = (id: string) => run(async () => saved(await api.post('/accounts/{
       <p class="soft">{{ t('admin.apartHint') }}</p>
       <ul class="apart">
         <li v-for="a in data.apart" :key="a.id">
-          <p><b>{{ a.name }}</b> {{ signInName(a) }}</p>
+          <p><b>{{ a.name }}</b> {{ a.username }}</p>
           <p>{{ t('admin.here', { state: a.here }) }}{{ t('mark.also') }}{{ a.there }}</p>
           <p class="row">
             <button type="button" class="btn small" :disabled="busy" @click="enable(a.id)">{{ a.enable }}</button>

@@ -4,8 +4,8 @@ export const pages: Page[] = [
   {
     path: 'admin/accounts',
     title: { zh: '人员账号', en: 'Accounts' },
-    at: ['accounts'],
-    order: 1,
+    at: ['accounts', 'organisations'],
+    order: 2,
     initials: 'ryzh',
     also: '添加同事 新建账号 重置密码 colleague password',
     may: (session) => session.has('security_admin'),

@@ -23,6 +23,7 @@ import { lacksChinese } from '../../shared/language'
 import { Delay } from '../../shared/pending'
 import { useResource, useTask } from '../../shared/resource'
 import type { RegisterSlot } from '../../shared/slots/register'
+import { useModules } from '../../shared/stores/modules'
 import { useSession } from '../../shared/stores/session'
 import { useWorkbench } from '../../shared/stores/workbench'
 import { groupOf, groups } from './groups'
@@ -41,7 +42,10 @@ const session = useSession()
 const workbench = useWorkbench()
 const tick = () => workbench.tick
 const registers = useResource(() => api.get('/registers'), [tick])
-const all = computed(() => registers.data.value?.items ?? [])
+const modules = useModules()
+/** An empty register stays out until it is switched on, or asked for by its address. */
+const all = computed(() => (registers.data.value?.items ?? [])
+  .filter((r) => r.entries || r.id === route.query.register || r.id.includes('/') || modules.shown(r.id)))
 const usual = session.has('mediator', 'justice_officer', 'county_officer') ? 'mediator' : undefined
 const chosen = computed(() => all.value.find((r) => r.id === (route.query.register ?? usual)) ??
   groups.flatMap(inGroup)[0])
@@ -146,7 +150,10 @@ const exportList = () => run(async () => {
     <div v-if="!registers.data.value" class="card">
       <LoadState :problem="registers.problem.value" :trace="registers.trace.value" @retry="registers.load" />
     </div>
-    <EmptyState v-else-if="!chosen" class="card" :text="t('later')" />
+    <EmptyState v-else-if="!registers.data.value.items.length" class="card" :text="t('later')" />
+    <EmptyState v-else-if="!chosen" class="card" :text="t('noneInUse')">
+      <RouterLink v-if="session.runsDesk" class="btn main" to="/modules">{{ t('moreRegisters') }}</RouterLink>
+    </EmptyState>
     <section v-else class="card register">
       <TabBar v-model="group" :tabs="tabs" :label="t('which')" />
       <div class="chips" role="group" :aria-label="t(`group.${group}`)">
@@ -157,6 +164,7 @@ const exportList = () => run(async () => {
           {{ r.title }} <span class="num">{{ r.entries }}</span> <small v-if="r.retired">{{ t('retired') }}</small>
           <b v-if="r.due" class="num" :title="t('due', { n: r.due })">▲{{ r.due }}</b>
         </button>
+        <RouterLink v-if="session.runsDesk" class="btn small" to="/modules">{{ t('moreRegisters') }}</RouterLink>
       </div>
       <div class="row">
         <span class="field words">
@@ -180,7 +188,7 @@ const exportList = () => run(async () => {
       <p v-if="data && !whole" class="amber small">{{ t('more', { n: data.found, shown: rows.length }) }}</p>
       <LoadState v-if="!data" :problem="problem" :trace="trace" :rows="8" @retry="load" />
       <EmptyState v-else-if="!rows.length && lacksChinese(asked)" :text="t('search.chineseOnly')" />
-      <EmptyState v-else-if="!rows.length" :text="t(asked || show !== 'open' ? 'none' : 'empty')" />
+      <EmptyState v-else-if="!rows.length" :text="t(asked || show !== 'open' ? 'none' : chosen.may_add ? 'empty' : 'emptyForReader')" />
       <DataTable
         v-else v-model:selected="selected" v-model:sort="sort" fixed :label="chosen.title" :rows="rows" :row-key="(e) => e.id"
         :columns="[...columns, { id: '_step', title: t('confirm'), width: lang === 'en' ? '12em' : '9em', actions: true }]"

@@ -9,6 +9,7 @@ export const pages: Page[] = [
     at: ['contacts'],
     order: 2,
     initials: 'tz',
+    gathers: () => links(),
     manual: 'registers',
     view: () => import('./RegistersView.vue'),
   },

@@ -80,6 +80,12 @@ export const t = dictionary({
   formText: { zh: '检查并查看定义文本', en: 'Check, and show the text' },
   formTextHint: { zh: '定义文本：需要更多功能时，复制到“事项种类”页继续修改', en: 'The text: copy it to the page Kinds to do more' },
   formLeave: { zh: '返回', en: 'Back' },
+  noneInUse: {
+    zh: '还没有启用台账。值班员或分管领导可以在“更多功能”里选用。',
+    en: 'No register is in use yet. A duty officer or a leader chooses them under More modules.',
+  },
+  moreRegisters: { zh: '更多台账…', en: 'More registers…' },
+  emptyForReader: { zh: '这本台账还没有内容。要登记的，请告诉值班室。', en: 'There are no entries yet. Tell the desk what should be entered.' },
   empty: { zh: '这本台账还没有内容。可以新增，也可以从现有表格导入。', en: 'There are no entries yet. Add one, or import a table.' },
   later: {
     zh: '台账要到新一级规则启用后才能使用：在“县级联网”页启用；已联网的由县中心在全县升级后启用',

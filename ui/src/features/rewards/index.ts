@@ -3,6 +3,7 @@ import type { Page } from '../../shared/features'
 export const pages: Page[] = [
   {
     path: 'rewards',
+    module: 'rewards',
     title: { zh: '奖补', en: 'Rewards' },
     at: ['figures'],
     order: 6,

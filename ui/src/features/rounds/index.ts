@@ -4,6 +4,7 @@ import { registerLink } from '../../shared/registerlink'
 export const pages: Page[] = [
   {
     path: 'rounds',
+    module: 'rounds',
     title: { zh: '巡查排查', en: 'Field work' },
     at: ['rounds', 'duty'],
     order: 6,
@@ -15,5 +16,5 @@ export const pages: Page[] = [
 ]
 
 export const links = (): Link[] => [
-  ...registerLink('work_plan', { at: ['rounds'], order: 7 }),
+  ...registerLink('work_plan', { at: ['rounds'], order: 7, module: 'rounds' }),
 ]

@@ -8,6 +8,7 @@ import { overTowns } from '../../list/filters'
 import EmptyState from '../../kit/EmptyState.vue'
 import LoadState from '../../kit/LoadState.vue'
 import PageHead from '../../kit/PageHead.vue'
+import WhatNext from '../../kit/WhatNext.vue'
 import { api } from '../../shared/api'
 import { dateTime, hourMinute } from '../../shared/i18n'
 import { line } from '../../shared/live'
@@ -66,7 +67,7 @@ const cutOff = (p: Place) => t('places.silent', { span: span(data.value!.now - p
   </PageHead>
   <section class="card">
     <LoadState v-if="!data || problem" :problem="problem" :trace="trace" :forbidden="forbidden" :rows="10" @retry="load" />
-    <EmptyState v-else-if="!rows.length" :text="t('places.none')" />
+    <EmptyState v-else-if="!rows.length" :text="t('places.none')"><WhatNext /></EmptyState>
     <template v-else>
       <p v-if="data.silent.length" class="amber gaps">
         ▲ {{ t('places.behind', { names: data.silent.join(t('mark.and')), time: dateTime(data.as_of) }) }}

@@ -14,8 +14,9 @@ export const pages: Page[] = [
   },
   {
     path: 'admin/displays',
+    module: 'displays',
     title: { zh: '大屏', en: 'Displays' },
-    at: ['displays', 'settings'],
+    at: ['displays', 'systems', 'settings'],
     order: 3,
     initials: 'dp',
     may: (session) => session.has('system_admin') || session.runsDesk,

@@ -116,10 +116,7 @@ export const t = dictionary({
   'places.villages': { zh: '{name}各村情况', en: '{name}: by village' },
   'places.townships': { zh: '{name}各乡镇情况', en: '{name}: by township' },
   'places.own': { zh: '{name}本级', en: '{name} itself' },
-  'places.none': {
-    zh: '还没有下级单位：请系统管理员在“组织机构”页添加',
-    en: 'Nothing lies below this organisation yet. Ask the system administrator to add its places under Organisations.',
-  },
+  'places.none': { zh: '还没有下级单位', en: 'Nothing lies below this organisation yet' },
   'places.place': { zh: '地区', en: 'Place' },
   'places.rest': { zh: '未写明村（社区），或发生在外镇', en: 'No village of this township given' },
   'places.reported': { zh: '今日新增', en: 'New today' },

@@ -3,6 +3,7 @@ import type { Page } from '../../shared/features'
 export const pages: Page[] = [
   {
     path: 'admin/window',
+    module: 'window',
     title: { zh: '群众窗口', en: 'Public window' },
     at: ['systems'],
     order: 3,
@@ -14,12 +15,13 @@ export const pages: Page[] = [
   },
   {
     path: 'window',
+    module: 'window',
     title: { zh: '群众窗口', en: 'Public window' },
     at: ['settings'],
     order: 2,
     initials: 'qzck',
     also: '二维码 qr',
-    may: (session) => session.runsDesk,
+    may: (session) => session.runsDesk && !session.has('system_admin'),
     manual: 'window',
     view: () => import('./WindowView.vue'),
   },

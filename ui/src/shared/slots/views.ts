@@ -16,6 +16,8 @@ export interface ViewSlot {
   when?: (session: ReturnType<typeof useSession>) => unknown
   /** The view stands in the menu for those who have it, with its count. Otherwise only the list's own chooser offers it. */
   menu?: boolean
+  /** While it is empty, the view is in the menu only if this module is shown. Without a module it leaves the menu then. */
+  module?: string
   /** The conditions that the menu counts, if they are not the filter. */
   counts?: Filter
   /** The columns to start with, by the ids of list/columns.ts. */

@@ -1,12 +1,11 @@
 <script setup lang="ts">
-// The duty log, and what happened between two times: every emergency, alarm, call and report in one
+// What happened between two times: every emergency, alarm, call and report in one
 // row, who opened it and on which picture was decided, to read, print and export.
 import { computed, reactive, ref, watch } from 'vue'
 import ChoiceSelect from '../../forms/ChoiceSelect.vue'
 import FieldInput from '../../forms/FieldInput.vue'
 import DataTable from '../../kit/DataTable.vue'
 import LoadState from '../../kit/LoadState.vue'
-import PageHead from '../../kit/PageHead.vue'
 import PrintButton from '../../kit/PrintButton.vue'
 import type { Column } from '../../kit/table'
 import { api } from '../../shared/api'
@@ -16,7 +15,6 @@ import { now } from '../../shared/live'
 import { useResource } from '../../shared/resource'
 import type { Field, Moment } from '../../shared/types'
 import KnewPanel from './KnewPanel.vue'
-import LogPanel from './LogPanel.vue'
 import { t } from './words'
 
 const night = 12 * 3600_000
@@ -65,8 +63,6 @@ const columns = computed<Column<(typeof rows.value)[number]>[]>(() => [
 </script>
 
 <template>
-  <PageHead />
-  <LogPanel class="log" />
   <KnewPanel />
   <section class="card">
     <div class="row">
@@ -108,7 +104,6 @@ const columns = computed<Column<(typeof rows.value)[number]>[]>(() => [
 
 <style scoped>
 .period { display: flex; flex-wrap: wrap; gap: 12px 16px; align-items: flex-end; margin-bottom: 12px; }
-.log { margin-bottom: var(--gap); }
 .late { display: block; }
 .one { width: 260px; }
 </style>
