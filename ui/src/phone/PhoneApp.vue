@@ -5,11 +5,10 @@ import { computed, onBeforeUnmount, onMounted, ref, watch } from 'vue'
 import { callOf } from '../inbox/rows'
 import FeatureSlot from '../kit/FeatureSlot.vue'
 import { renewed, useApp } from '../shared/app'
-import { pages } from '../shared/features'
-import { lang, otherLang, say, shortTime } from '../shared/i18n'
+import { lang, otherLang, shortTime } from '../shared/i18n'
 import { later, loadAll } from '../shared/later'
 import { connected, lost, notice } from '../shared/live'
-import { Delay, lazy } from '../shared/pending'
+import { Delay } from '../shared/pending'
 import { signOut } from '../shared/person'
 import { unheard, useTask } from '../shared/resource'
 import { silent, useSound } from '../shared/sound'
@@ -31,6 +30,7 @@ const UndoNotice = later(() => import('../forms/UndoNotice.vue'))
 const ScreeningQuestions = later(() => import('../forms/screening/ScreeningQuestions.vue'))
 const PhoneRecord = later(() => import('./PhoneRecord.vue'))
 const PhoneReportState = later(() => import('./PhoneReportState.vue'))
+const PhonePage = later(() => import('./PhonePage.vue'))
 const PhoneIntake = later(() => import('./PhoneIntake.vue'))
 const calm = 1000 // ms after the first picture, from which the rest is fetched
 const session = useSession()
@@ -57,8 +57,6 @@ watch(renewed, keepPage)
 const address = ref(location.hash.slice(1).split('/'))
 const place = computed(() => address.value[0])
 const id = computed(() => address.value[1])
-const opened = computed(() => pages.find((p) => p.phone && (p.may?.(session) ?? true) && p.path === place.value))
-const View = computed(() => opened.value && lazy(opened.value.view))
 const context = computed(() => contextOf(place.value, id.value))
 const screen = computed(() => slots.find((slot) => slot.at === 'screen' && slot.when?.(context.value)))
 const tabs = { '': 'day', map: 'map', book: 'book', outbox: 'outbox' } as const
@@ -117,10 +115,7 @@ onBeforeUnmount(() => window.removeEventListener('hashchange', moved))
       <PhoneIntake v-else-if="place === 'new'" :key="id" :refused="id" @done="(to?: string) => done(to && `r/${to}`)" @cancel="go('')" />
       <OutboxList v-else-if="place === 'outbox'" v-slot="{ record }" all><PhoneReportState :id="record" /></OutboxList>
       <component :is="screen.view" v-else-if="screen" :key="`${place}/${id}`" v-bind="screen.props?.(context)" />
-      <template v-else-if="opened">
-        <h1>{{ say(opened.title) }}</h1>
-        <View />
-      </template>
+      <PhonePage v-else-if="place" :path="place"><PhoneTasks v-if="!session.signInNeeded" /></PhonePage>
       <PhoneTasks v-else-if="!session.signInNeeded" />
       <p v-if="unheard" class="error" role="alert">{{ unheard }}</p>
     </main>
@@ -158,7 +153,6 @@ onBeforeUnmount(() => window.removeEventListener('hashchange', moved))
 .lost { padding: 0 6px; border-radius: 4px; background: #fff; color: var(--red); font-size: 14px; }
 .bar ~ :deep(.notice) { padding: 10px 14px; background: var(--amber-pale); color: var(--amber); font-weight: 600; }
 .phone { max-width: 720px; margin: 0 auto; padding: 12px 12px 5.5rem; }
-.phone > h1 { margin-bottom: 8px; }
 .closed { visibility: hidden; }
 .over { position: fixed; inset: 0; z-index: 40; overflow: auto; display: grid; place-items: center; background: rgba(8, 30, 60, .7); }
 /* It floats and lets taps through, so the tap that removes it moves nothing and reaches its target. */
