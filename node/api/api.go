@@ -238,6 +238,8 @@ type RecordRow struct {
 	Urgency       string `json:"urgency,omitempty"`
 	Type          string `json:"type,omitempty"`
 	TypeText      string `json:"type_text,omitempty"`
+	Topic         string `json:"topic,omitempty"` // of an event: a code of the table event_topic, chosen or derived from its words
+	TopicText     string `json:"topic_text,omitempty"`
 	CreatedAt     int64  `json:"created_at"`
 	ChangedAt     int64  `json:"changed_at"`
 	Clock         *Clock `json:"clock,omitempty"` // the nearest

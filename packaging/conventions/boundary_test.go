@@ -266,7 +266,7 @@ var inspecting = map[string]string{
 	"feature/registers/proposals.go": "matches keywords",
 	"feature/succession/fitness.go":  "compares the parties with the next mediator",
 	"feature/tickets/twins.go":       "compares ticket numbers",
-	"feature/wall/topics.go":         "picks a topic from a fixed list",
+	"feature/wall/topics.go":         "leaves out the topic of words that may accuse a colleague",
 	"model/precedent/learn.go":       "learns word counts, and forgets restricted and erased matters",
 }
 

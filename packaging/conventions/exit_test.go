@@ -19,6 +19,7 @@ var vouchers = map[string]string{
 	"feature/matterlist.confirmedTitle": "The matter was accepted under this title, or the desk worded it or its report.",
 	"feature/matterlist.checkedResult":  "The result was checked, or its kind has no check.",
 	"feature/matterlist.codedTexts":     "They are the number, the codes and the times of a list's row.",
+	"feature/matterlist.topicText":      "A topic is a word of a fixed list.",
 	"feature/callout.titleOf":           "Whoever calls out writes it for those who are called.",
 	"feature/citizens.linkText":         "A link is the portal's address, a drawn number and a key.",
 	"feature/citizens.ownWords":         "The holder of the receipt typed them.",

@@ -45,6 +45,8 @@ type recordsFromLookup interface {
 	Visible(p *policy.Policy, s domain.Subject, id envelope.RecordID) (*domain.Record, *domain.Definition, error)
 	// Anonymise replaces the names and numbers of a record's people in a text, for the fields that match.
 	Anonymise(def *domain.Definition, record *domain.Record, text, with string, match func(path string) bool) (string, error)
+	// TopicsOf returns the topic of an event. For what one person may know of it, see Viewer.Topic.
+	TopicsOf(def *domain.Definition, record *domain.Record) (lookup.Topics, error)
 	// WordingOf returns what the desk confirmed for the units of a report whose reporter is withheld.
 	WordingOf(record *domain.Record) (lookup.Wording, error)
 	// RedactButPlace takes the reporter out of words that lead to an emergency, unless their name may say where it is.

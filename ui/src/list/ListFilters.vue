@@ -45,7 +45,7 @@ const choices = computed<Record<string, Choice[]>>(() => {
     source: known('source', codes('event_source')),
     state: known('state', kind ? states.map((s) => ({ value: s.id, text: say(s.title) })) : []),
     urgency: codes('urgency'),
-    ...Object.fromEntries(['type', 'outcome', 'mediator', 'year', 'typical'].map((facet) => [facet, counted(facet)])),
+    ...Object.fromEntries(['event_topic', 'type', 'outcome', 'mediator', 'year', 'typical'].map((facet) => [facet, counted(facet)])),
   }
 })
 /** A type from a link is a bare code, while the box counts types with their kind. */

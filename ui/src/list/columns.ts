@@ -14,6 +14,7 @@ const cells = {
   title: { text: (r) => r.title || r.heading },
   kind: { width: '7.5em', text: (r) => r.kind_title },
   type: { width: '9em', text: (r) => r.type_text },
+  topic: { width: '7.5em', text: (r) => r.topic_text },
   source: { width: '8em', text: (r) => r.source_text },
   urgency: { width: '6em', text: (r) => r.urgency && useReference().label('urgency', r.urgency) },
   town: { width: '7.5em', text: (r) => r.custodian_name },
@@ -28,8 +29,10 @@ const cells = {
 
 export type ColumnId = keyof typeof cells
 export const allColumns = Object.keys(cells) as ColumnId[]
-export const usualColumns: ColumnId[] = ['title', 'village', 'holder', 'state', 'due']
-const englishWidths: Partial<Record<ColumnId, string>> = { type: '12em', source: '10em', urgency: '7.5em', state: '12em', due: '14.5em' }
+export const usualColumns: ColumnId[] = ['title', 'topic', 'village', 'holder', 'state', 'due']
+const englishWidths: Partial<Record<ColumnId, string>> = {
+  type: '12em', topic: '12em', source: '10em', urgency: '7.5em', state: '12em', due: '14.5em',
+}
 export const columnOf = (id: ColumnId): Column<Row> => ({
   id, title: t(`column.${id}` as Key), ...cells[id], ...(lang.value === 'en' && id in englishWidths && { width: englishWidths[id] }),
 })

@@ -18,7 +18,7 @@ export const clocks = ['overdue', 'soon', 'yellow', 'red', 'urged'] as const
 const times = ['from', 'to', 'closed']
 const conditions = [
   'queue', 'topic', 'family', 'kind', 'state', 'type', 'town', 'village', 'holder', 'source', 'urgency', 'outcome', 'mediator',
-  'typical', 'year', 'open', 'clock', ...times,
+  'event_topic', 'typical', 'year', 'open', 'clock', ...times,
 ]
 
 /** Reads the conditions of an address, also in the form of earlier releases. An empty one lifts a condition of the view. */

@@ -73,7 +73,8 @@ const ofEntry = (kind: Kind, path: string) => path.endsWith('/id') && fieldAt(ki
 export function groupFacts(kind: Kind, values: Record<string, Value>): Facts {
   const out: Facts = { single: [], groups: [], documents: {} }
   const orderOf = orderer(kind)
-  const paths = Object.keys(values).filter((p) => p !== 'title' && !p.startsWith('point/') && !ofEntry(kind, p)).sort(orderOf)
+  const paths = Object.keys(values)
+    .filter((p) => !['title', 'topic'].includes(p) && !p.startsWith('point/') && !ofEntry(kind, p)).sort(orderOf)
   for (const path of paths) {
     const [head, second, third] = path.split('/')
     const fact = factOf(kind, path, values[path])

@@ -4468,6 +4468,30 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/registers/duties": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * The shipped list of responsibilities, with the township's own units
+         * @description The shipped list of responsibilities, with the township's own units. For grid_member, village_cadre, mediator, duty_officer, station_officer, leader, justice_officer, petition_officer, county_officer.
+         */
+        get: operations["listShippedDuties"];
+        /**
+         * Turn a row of the shipped list of responsibilities off or on
+         * @description Turn a row of the shipped list of responsibilities off or on. For duty_officer, leader.
+         */
+        put: operations["switchShippedDuty"];
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/registers/entries": {
         parameters: {
             query?: never;
@@ -4622,8 +4646,8 @@ export interface paths {
         get?: never;
         put?: never;
         /**
-         * The likely type of a matter that is being written, and the likely units with the reason
-         * @description The likely type of a matter that is being written, and the likely units with the reason. For grid_member, village_cadre, mediator, duty_officer, station_officer, leader, justice_officer, petition_officer, county_officer.
+         * The likely type, topic and units of a matter that is being written
+         * @description The likely type, topic and units of a matter that is being written. For grid_member, village_cadre, mediator, duty_officer, station_officer, leader, justice_officer, petition_officer, county_officer.
          */
         post: operations["proposeForDraft"];
         delete?: never;
@@ -6704,6 +6728,8 @@ export interface components {
             timeline: components["schemas"]["TimelineEntry"][];
             title: string;
             tone: string;
+            topic?: string;
+            topic_text?: string;
             type?: string;
             type_text?: string;
             underway?: string;
@@ -7352,6 +7378,8 @@ export interface components {
             timeline: components["schemas"]["TimelineEntry"][];
             title: string;
             tone: string;
+            topic?: string;
+            topic_text?: string;
             type?: string;
             type_text?: string;
             underway?: string;
@@ -7772,6 +7800,7 @@ export interface components {
         };
         DraftProposals: {
             learned?: components["schemas"]["Learned"];
+            topic?: components["schemas"]["Usual"];
             type?: components["schemas"]["Usual"];
             units: components["schemas"]["Proposal"][];
         };
@@ -7811,6 +7840,10 @@ export interface components {
             next?: components["schemas"]["Shift"];
             sheet_due?: number;
             shift?: components["schemas"]["Shift"];
+        };
+        DutySwitch: {
+            off?: boolean;
+            topic?: string;
         };
         EarlierMatter: {
             at: number;
@@ -8687,6 +8720,7 @@ export interface components {
             /** @enum {string} */
             clock?: "overdue" | "soon" | "yellow" | "red" | "urged";
             closed?: number;
+            event_topic?: string;
             /** @enum {string} */
             family?: "event" | "mediation" | "petition" | "notice";
             from?: number;
@@ -8726,7 +8760,7 @@ export interface components {
             places?: boolean;
             quick?: boolean;
             /** @enum {string} */
-            sort?: "number" | "title" | "kind" | "type" | "source" | "urgency" | "town" | "village" | "holder" | "state" | "due" | "created" | "changed";
+            sort?: "number" | "title" | "kind" | "type" | "topic" | "source" | "urgency" | "town" | "village" | "holder" | "state" | "due" | "created" | "changed";
         };
         ListRows: {
             items: components["schemas"]["SearchHit"][];
@@ -9477,6 +9511,8 @@ export interface components {
             timeline: components["schemas"]["TimelineEntry"][];
             title: string;
             tone: string;
+            topic?: string;
+            topic_text?: string;
             type?: string;
             type_text?: string;
             underway?: string;
@@ -9536,6 +9572,8 @@ export interface components {
             task?: string;
             title: string;
             tone: string;
+            topic?: string;
+            topic_text?: string;
             type?: string;
             type_text?: string;
             underway?: string;
@@ -9663,6 +9701,8 @@ export interface components {
             task?: string;
             title: string;
             tone: string;
+            topic?: string;
+            topic_text?: string;
             type?: string;
             type_text?: string;
             underway?: string;
@@ -10285,6 +10325,18 @@ export interface components {
             closed: number;
             note?: components["schemas"]["Words"];
             received: number;
+        };
+        ShippedDuties: {
+            items: components["schemas"]["ShippedDuty"][];
+        };
+        ShippedDuty: {
+            lead?: string;
+            name: string;
+            off?: boolean;
+            replaced?: boolean;
+            title: string;
+            topic: string;
+            type: string;
         };
         SignInRules: {
             password_days: number;
@@ -21333,6 +21385,82 @@ export interface operations {
             };
             401: components["responses"]["401"];
             403: components["responses"]["403"];
+            503: components["responses"]["503"];
+            /** @description Problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    listShippedDuties: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["ShippedDuties"];
+                };
+            };
+            401: components["responses"]["401"];
+            403: components["responses"]["403"];
+            503: components["responses"]["503"];
+            /** @description Problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    switchShippedDuty: {
+        parameters: {
+            query?: never;
+            header: {
+                "Idempotency-Key": string;
+                "X-CSRF-Token": string;
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["DutySwitch"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["ShippedDuties"];
+                };
+            };
+            400: components["responses"]["400"];
+            401: components["responses"]["401"];
+            403: components["responses"]["403"];
+            409: components["responses"]["409"];
+            413: components["responses"]["413"];
+            422: components["responses"]["422"];
+            429: components["responses"]["429"];
             503: components["responses"]["503"];
             /** @description Problem */
             default: {

@@ -11,6 +11,7 @@ import (
 	"github.com/goccy/go-yaml"
 
 	"github.com/fengqiao/fengqiao/node/domain"
+	"github.com/fengqiao/fengqiao/node/internal/lib/topic"
 )
 
 // Table is a code table of the catalogue with what people type to find a
@@ -81,6 +82,9 @@ func loadBase() (*base, error) {
 			b.mappings[m.ID] = m
 		}
 	}
+	if err := b.addTable("topics.yaml", topicTable()); err != nil {
+		return nil, err
+	}
 	if err := b.checkMappings(); err != nil {
 		return nil, err
 	}
@@ -92,6 +96,14 @@ func loadBase() (*base, error) {
 	}
 	b.generic, err = loadGeneric()
 	return b, err
+}
+
+func topicTable() domain.Table {
+	table := domain.Table{ID: topic.Table, Title: domain.Text{ZH: "事件小类", EN: "Topic"}}
+	for _, t := range topic.All() {
+		table.Codes = append(table.Codes, domain.Code{Code: t.Code, ZH: t.ZH, EN: t.EN})
+	}
+	return table
 }
 
 func readStrict(name string, v any) error {

@@ -82,6 +82,7 @@ type Matter struct {
 	Rules  domain.Rules
 	CameUp int64
 	Above  string // what the reporting unit belonged to then; "" if it is today's parent
+	Topic  string // of an event, as everybody may know it
 	Due    int64  // the nearest deadline that runs, 0 for none
 	Rounds []Round
 	Shared []records.Result // of the matter that it was merged into
@@ -141,6 +142,9 @@ func (m *Matter) codes() Facts {
 		x.Topic = x.Type
 	}
 	x.Topic = x.Topic[:min(len(x.Topic), 2)]
+	if m.Def.ID == records.KindEvent {
+		x.Topic = m.Topic
+	}
 	o, _ := m.Rules.Organisation(m.Reporter)
 	if above := cmp.Or(m.Above, o.Parent); x.Grid == "" && o.Level == domain.LevelGrid && above == cmp.Or(x.Village, above) {
 		x.Grid = m.Reporter

@@ -91,7 +91,7 @@ const (
 	ByVillage    By = "village"
 	ByGrid       By = "grid"
 	ByType       By = "type"
-	ByTopic      By = "topic" // first level of the types of disputes, whatever the kind
+	ByTopic      By = "topic" // of an event; for other kinds, the first level of the types of disputes
 	BySpot       By = "spot"
 	ByHour       By = "hour"
 	ByPerson     By = "person" // of the staff

@@ -14,6 +14,7 @@ type Lookup struct {
 
 	Names sync.Map // account → name, until the account changes
 
+	topics         topicReadings
 	accountChanges atomic.Uint64
 	renewing       sync.Mutex // held by RebuildStaleLists, so that a second call waits for the result of the first
 }

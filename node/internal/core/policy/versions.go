@@ -19,20 +19,23 @@ func (p *Policy) OfficeOf(c Caller, r *domain.Record) string {
 // call back. Matters that ended under an earlier version of it are the ones that
 // people call about, so they come under the version in force with that step.
 
-// OpensAgain lists the steps that open a matter again and that its own version
+// stepSetTopic reaches earlier events in the same way, since reports count them by their topic too.
+const stepSetTopic = "set_topic"
+
+// NewerSteps lists the steps that open a matter again or correct its topic, and that its own version
 // does not know, with the version that does.
-func (p *Policy) OpensAgain(
+func (p *Policy) NewerSteps(
 	def *domain.Definition,
 	r *domain.Record,
 ) (now *domain.Definition, ref envelope.DefinitionRef, steps []*domain.Step) {
 	now, ref, known := p.Kind(def.ID)
-	if !known || now.Version <= def.Version || !closedIn(now, r.State) || r.Merged() || r.Erased {
+	if !known || now.Version <= def.Version || r.Merged() || r.Erased {
 		return now, ref, nil
 	}
 	for i := range now.Steps {
 		step := &now.Steps[i]
-		if _, old := def.Step(step.ID); !old && step.Effect == domain.Move && step.To != "" && !closedIn(now, step.To) &&
-			domain.StepFits(now, step, r) {
+		opensAgain := closedIn(now, r.State) && step.Effect == domain.Move && step.To != "" && !closedIn(now, step.To)
+		if _, old := def.Step(step.ID); !old && (opensAgain || step.ID == stepSetTopic) && domain.StepFits(now, step, r) {
 			steps = append(steps, step)
 		}
 	}
@@ -56,8 +59,8 @@ func (p *Policy) StepOn(
 	if step, ok := p.StepNamed(def, id); ok {
 		return def, r.Definition, step, true
 	}
-	now, ref, again := p.OpensAgain(def, r)
-	for _, step := range again {
+	now, ref, newer := p.NewerSteps(def, r)
+	for _, step := range newer {
 		if step.ID == id {
 			return now, ref, step, true
 		}

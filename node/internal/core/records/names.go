@@ -11,6 +11,7 @@ import (
 
 const (
 	FieldUrgency     = "urgency"
+	FieldTopic       = "topic"
 	UrgencyEmergency = "emergency"
 	StepRaiseAgain   = "raise_again"
 )

@@ -37,7 +37,11 @@ func (t *Tally) Facts(c *figure.Catalogue, r *domain.Record) (figure.Facts, erro
 			return figure.Facts{}, err
 		}
 	}
-	var err error
+	topics, err := t.box.Lookup.TopicsOf(def, r)
+	if err != nil {
+		return figure.Facts{}, err
+	}
+	m.Topic = topics.Public
 	if m.Shared, err = t.sharedResults(p, r); err != nil {
 		return figure.Facts{}, err
 	}

@@ -38,8 +38,8 @@ func (v *Viewer) actions(def *domain.Definition, r *domain.Record) ([]api.Action
 		}
 		offer(def, step)
 	}
-	now, _, again := v.Policy.OpensAgain(def, r)
-	for _, step := range again {
+	now, _, newer := v.Policy.NewerSteps(def, r)
+	for _, step := range newer {
 		if v.Offers(now, step, r) {
 			offer(now, step)
 		}

@@ -20,6 +20,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/lib/errs"
 	"github.com/fengqiao/fengqiao/node/internal/lib/photo"
 	"github.com/fengqiao/fengqiao/node/internal/lib/seal"
+	"github.com/fengqiao/fengqiao/node/internal/lib/topic"
 )
 
 // Viewer turns records into what one person may see, in their language.
@@ -97,6 +98,10 @@ func (v *Viewer) Row(f lookup.Found) (api.RecordRow, error) {
 		row.TypeText = v.FieldText(def, def.Search.Type, row.Type)
 	}
 	var err error
+	if row.Topic, err = v.Topic(f); err != nil {
+		return row, err
+	}
+	row.TopicText = v.Label(topic.Table, row.Topic)
 	if row.Badge, err = v.Badge(r); err != nil {
 		return row, err
 	}

@@ -2,7 +2,6 @@ package cases_test
 
 import (
 	"fmt"
-	"strings"
 	"testing"
 
 	"github.com/fengqiao/fengqiao/node/internal/core/matter"
@@ -38,20 +37,14 @@ func TestPartiesKeepTheirLetters(t *testing.T) {
 	}
 }
 
-// TestTemplates: a fresh box has them, and each can be entered as it is once its units are known.
+// TestTemplates: a fresh box has them, and each can be entered as it is.
 func TestTemplates(t *testing.T) {
 	t.Parallel()
 	b := apptest.New(t)
-	for register, want := range map[string]int{"reference": 10, "duty_item": 6, "expert": 0} {
+	for register, want := range map[string]int{"reference": 10, "expert": 0} {
 		groups := map[string]bool{}
 		for _, item := range apptest.Call[cases.TemplateList](b, "leader", "listTemplates", "register="+register, nil).Items {
 			groups[item.Group] = true
-			if register == "duty_item" && item.Values["lead"] == nil {
-				if !strings.Contains(item.Lines[0].Text, "请选本地单位") {
-					t.Errorf("%s does not say that its unit is unknown", item.Title)
-				}
-				item.Values["lead"] = fixture.Station
-			}
 			if _, err := b.Create(t.Context(), b.People["leader"], register, "add", matter.Input{Fields: item.Values}); err != nil {
 				t.Errorf("%s: %v", item.Title, err)
 			}
@@ -63,32 +56,5 @@ func TestTemplates(t *testing.T) {
 	own := apptest.Call[cases.TemplateList](b, "mediator", "listTemplates", "register=reference&type=0804", nil).Items
 	if len(own) != 1 || own[0].Title != "民间借贷纠纷调解指引" {
 		t.Errorf("the guides of one type: %v", own)
-	}
-}
-
-func TestEverydayWordsMeetTheRightResponsibility(t *testing.T) {
-	t.Parallel()
-	items := apptest.Call[cases.TemplateList](apptest.New(t), "leader", "listTemplates", "register=duty_item", nil).Items
-	for call, want := range map[string]string{
-		"低保补贴两个月没发":         "困难家庭帮扶[01]",
-		"自来水管漏水":            "供水供电[01]",
-		"工厂偷排污水":            "排水和河道[01]",
-		"卫生院不给报销":           "社保医保办理[01]",
-		"灭火器过期了":            "消防隐患[03]",
-		"路灯不亮，邻居们意见很大，影响通行": "路灯和道路破损[01]",
-		"承包工程的老板欠工资":        "拖欠工资[02]",
-	} {
-		got := ""
-		for _, item := range items {
-			for word := range strings.SplitSeq(fmt.Sprint(item.Values["words"]), "、") {
-				if strings.Contains(call, word) {
-					got += fmt.Sprint(item.Title, item.Values["types"])
-					break
-				}
-			}
-		}
-		if got != want {
-			t.Errorf("%s meets %s, want %s", call, got, want)
-		}
 	}
 }

@@ -112,12 +112,29 @@ func (a *analyst) routine() error {
 			return err
 		}
 	}
+	topics := a.topics()
+	a.out.add(a.view.Say("群众反映的问题", "By topic"), topics)
 	a.out.add(a.view.Say("分类情况", "By type"), a.bars(figure.ByType))
 	a.out.add(a.view.Say("区域分布", "By place"), a.bars(a.places()))
 	a.out.add(a.view.Say("超期环节", "Deadlines missed"), a.split(a.ask("missed"), figure.ByUnit, mostBars, new(a.days(-1))))
+	if topics != nil {
+		a.findRising(figure.ByTopic)
+	}
 	a.findRising(figure.ByType)
 	a.findRising(a.places())
 	return nil
+}
+
+// topics returns the bars of events by their topic. There are none if this box can read none of the events, as in a county.
+func (a *analyst) topics() []FigureValue {
+	if a.q.Kind != records.KindEvent {
+		return nil
+	}
+	bars := a.bars(figure.ByTopic)
+	if !slices.ContainsFunc(bars, func(v FigureValue) bool { return v.Code != "" }) {
+		return nil
+	}
+	return bars
 }
 
 func (a *analyst) overall() string {
@@ -178,7 +195,9 @@ func (a *analyst) preventive() {
 		_, _, village := spotOf(v.Code)
 		a.find(figure.BySpot, v, village, a.sayf("%s一带集中发生 %d 件", "%s: %d at one spot", v.Title, v.N))
 	}
-	a.out.add(a.view.Say("民生领域", "Livelihood topics"), given(figure.ByTopic, 1))
+	if a.q.Kind != records.KindEvent {
+		a.out.add(a.view.Say("民生领域", "Livelihood topics"), given(figure.ByTopic, 1))
+	}
 }
 
 // leastHours matters make a sentence about their hours.

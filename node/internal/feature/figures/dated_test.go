@@ -173,7 +173,8 @@ func TestMergedReporterRates(t *testing.T) {
 	link := partsOf(b, "satisfaction", march).Total.Rows
 	file := apptest.Call[route.File](b, "leader", "exportList", "",
 		matterlist.ListExportInput{Title: "满意率", IDs: []string{first.ID.String(), second.ID.String()}, Figure: link})
-	if got, want := lastCells(t, file, 4), "[满意度 是否满意 满意 已评价] [满意 是 1 1] [不满意 否 0 1]"; got != want {
+	const want = "[满意度 事件小类 是否满意 满意 已评价] [满意 路灯 是 1 1] [不满意 路灯 否 0 1]"
+	if got := lastCells(t, file, 5); got != want {
 		t.Errorf("%s, want %s", got, want)
 	}
 }

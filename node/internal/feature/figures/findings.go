@@ -16,6 +16,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
 	"github.com/fengqiao/fengqiao/node/internal/core/route"
 	"github.com/fengqiao/fengqiao/node/internal/lib/errs"
+	"github.com/fengqiao/fengqiao/node/internal/lib/topic"
 )
 
 // AnalysisFinding is something to look into before it grows.
@@ -42,8 +43,8 @@ func (a *analyst) findRising(by figure.By) {
 		return
 	}
 	for _, v := range a.split(a.q, by, ledger.MaxPage, new(a.days(-1))) {
-		if v.Code == "" || *a.out.Totals[0].Before == 0 || !figure.Rises(v.N, *v.Before) { // in a first month everything rises
-			continue
+		if v.Code == "" || v.Code == topic.Other || *a.out.Totals[0].Before == 0 || !figure.Rises(v.N, *v.Before) {
+			continue // In a first month everything rises.
 		}
 		village := ""
 		if by == figure.ByVillage {

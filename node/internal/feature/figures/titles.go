@@ -13,6 +13,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/core/matter"
 	"github.com/fengqiao/fengqiao/node/internal/core/policy"
 	"github.com/fengqiao/fengqiao/node/internal/lib/report"
+	"github.com/fengqiao/fengqiao/node/internal/lib/topic"
 )
 
 func (r *reading) sayf(zh, en string, values ...any) string {
@@ -27,6 +28,8 @@ func (r *reading) title(by figure.By, p part) string {
 		return r.view.Say("已转为其他事项", "Converted to other matters")
 	case p.code == figure.Nobody && by == figure.ByUnit:
 		return r.view.Say("不算在任何单位", "Counted for no unit")
+	case p.code == "" && by == figure.ByTopic:
+		return r.view.Say("小类不详", "Topic unknown")
 	case p.code == "":
 		return r.view.Say("未填写", "Not given")
 	case by == figure.ByType && known:
@@ -35,6 +38,8 @@ func (r *reading) title(by figure.By, p part) string {
 		return report.Title(p.code).In(r.view.Lang)
 	case by == figure.BySource && known:
 		return r.view.FieldText(def, "source", p.code)
+	case by == figure.ByTopic && topic.ByCode(p.code) != nil:
+		return r.view.Label(topic.Table, p.code)
 	case by == figure.ByTopic:
 		return r.view.Label("dispute_type", p.code)
 	case by == figure.ByStatistics:

@@ -14,11 +14,13 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/core/released"
 	"github.com/fengqiao/fengqiao/node/internal/core/view"
 	"github.com/fengqiao/fengqiao/node/internal/lib/errs"
+	"github.com/fengqiao/fengqiao/node/internal/lib/topic"
 )
 
 // workColumns make a list a ledger. They come last, because programs may read the other columns by their position.
 var workColumns = []domain.Text{
 	{ZH: "反映内容", EN: "Complaint"}, {ZH: "办理结果", EN: "Result"}, {ZH: "报结时间", EN: "Result given"}, {ZH: "满意度", EN: "Rating"},
+	{ZH: "事件小类", EN: "Topic"},
 }
 
 // workTexts fills workColumns. The title stands for the complaint, and a result has its words once it is checked.
@@ -46,7 +48,18 @@ func (v *viewer) workTexts(f lookup.Found, title exportText) ([]exportText, erro
 	if redone {
 		rating = released.Say[released.Export](v.view.Lang, "%s（重办前）", "%s (before it was redone)").Fill(rating)
 	}
-	return []exportText{title, words, released.Time[released.Export](result.At(), "2006-01-02 15:04"), rating}, nil
+	about, err := v.topicText(f, title)
+	return []exportText{title, words, released.Time[released.Export](result.At(), "2006-01-02 15:04"), rating, about}, err
+}
+
+// topicText names the topic of an event. A private one is named only beside its title.
+func (v *viewer) topicText(f lookup.Found, title exportText) (exportText, error) {
+	if title.String() != "" {
+		code, err := v.view.Topic(f)
+		return released.Coded[released.Export](v.view.Label(topic.Table, code)), err
+	}
+	topics, err := v.app.Records.TopicsOf(f.Def, f.Record)
+	return released.Coded[released.Export](v.view.Label(topic.Table, topics.Public)), err
 }
 
 // checkedResult returns the result of the matter in which the work on f was done.

@@ -12,6 +12,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/core/lookup"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
 	"github.com/fengqiao/fengqiao/node/internal/core/view"
+	"github.com/fengqiao/fengqiao/node/internal/lib/topic"
 	"github.com/fengqiao/fengqiao/node/internal/model/facets"
 )
 
@@ -21,13 +22,14 @@ type traits struct {
 	def                *domain.Definition
 	codes              [len(facets.Names)]string // Several codes of one facet are separated by codeSeparator.
 	unit, turn, source string
+	topic              string
 }
 
 const codeSeparator = "\x00"
 
-func traitsOf(f lookup.Found) unique.Handle[traits] {
+func traitsOf(f lookup.Found, topic string) unique.Handle[traits] {
 	def, r := f.Def, f.Record
-	t := traits{def: def, unit: records.Unit(def, r), turn: records.Turn(r), source: r.Text(view.SourceField(def))}
+	t := traits{def: def, unit: records.Unit(def, r), turn: records.Turn(r), source: r.Text(view.SourceField(def)), topic: topic}
 	for facet, codes := range facets.Of(def, r) {
 		t.codes[facet] = strings.Join(codes, codeSeparator)
 	}
@@ -35,7 +37,7 @@ func traitsOf(f lookup.Found) unique.Handle[traits] {
 	return unique.Make(t)
 }
 
-// listFacets counts a list by the facets of a search, and by unit and source.
+// listFacets counts a list by the facets of a search, and by unit, source and topic.
 type listFacets struct {
 	known           view.Memos[unique.Handle[traits]]
 	shown, withheld map[unique.Handle[traits]]int
@@ -45,10 +47,14 @@ func newListFacets(known view.Memos[unique.Handle[traits]]) *listFacets {
 	return &listFacets{known: known, shown: map[unique.Handle[traits]]int{}, withheld: map[unique.Handle[traits]]int{}}
 }
 
-func (l *listFacets) add(f lookup.Found) {
+func (l *listFacets) add(v *view.Viewer, f lookup.Found) error {
 	t, known := l.known.Get(f.Record)
 	if !known {
-		t = traitsOf(f)
+		code, err := v.Topic(f)
+		if err != nil {
+			return err
+		}
+		t = traitsOf(f, code)
 		l.known.Put(f.Record, t)
 	}
 	if f.Withheld {
@@ -56,6 +62,7 @@ func (l *listFacets) add(f lookup.Found) {
 	} else {
 		l.shown[t]++
 	}
+	return nil
 }
 
 // byCode sums up the facets of a search. It counts a withheld matter only by what its row shows.
@@ -80,12 +87,13 @@ func (l *listFacets) byCode() facets.Counts {
 // named lists each facet's values, the most frequent first.
 func (l *listFacets) named(s *selection) map[string][]api.FacetCount {
 	v := s.view
-	holders, sources, states := tally{}, tally{}, tally{}
+	holders, sources, states, topics := tally{}, tally{}, tally{}, tally{}
 	for handle, n := range l.shown {
 		t := handle.Value()
 		for _, unit := range s.unitsOf(t.unit, t.turn) {
 			holders.add(unit, n, v.Policy.Name(unit), "")
 		}
+		topics.add(t.topic, n, v.Label(topic.Table, t.topic), "")
 		sources.add(t.source, n, v.FieldText(t.def, view.SourceField(t.def), t.source), t.def.Title.In(v.Lang))
 	}
 	for _, matters := range []map[unique.Handle[traits]]int{l.shown, l.withheld} {
@@ -96,6 +104,7 @@ func (l *listFacets) named(s *selection) map[string][]api.FacetCount {
 	}
 	out := facets.Named(v, l.byCode())
 	out["holder"], out["source"], out["state"] = holders.sorted(v), sources.sorted(v), states.sorted(v)
+	out[topic.Table] = topics.sorted(v)
 	return out
 }
 

@@ -172,6 +172,11 @@ func (s *selection) takes(f lookup.Found) (bool, error) {
 	if f.Withheld && want.Holder+want.Topic+want.Source+want.Outcome+want.Mediator+want.Typical != "" {
 		return false, nil
 	}
+	if want.EventTopic != "" {
+		if code, err := s.view.Topic(f); err != nil || code != want.EventTopic {
+			return false, err
+		}
+	}
 	var values facets.Values
 	if want.Outcome+want.Mediator+want.Typical != "" {
 		values = facets.Of(def, r)

@@ -32,7 +32,9 @@ func (b *lists) list(c *route.Call, in ListQuery) (MatterList, error) {
 	out := MatterList{AsOf: s.view.Now}
 	counts := newListFacets(b.traits.For(s.view))
 	out.IDs, out.More, err = s.ordered(c.Context, in, most, func(f lookup.Found) error {
-		counts.add(f)
+		if err := counts.add(s.view, f); err != nil {
+			return err
+		}
 		if domain.Accuses(f.Def, f.Record) && !f.Withheld || records.Mistaken(f.Record) && !records.IsOpen(f.Def, f.Record) {
 			out.Uncounted++
 		}

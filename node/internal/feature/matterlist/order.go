@@ -12,6 +12,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/core/lookup"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
 	"github.com/fengqiao/fengqiao/node/internal/core/view"
+	"github.com/fengqiao/fengqiao/node/internal/lib/topic"
 )
 
 // listOrder sorts a list by one column. Chinese text goes by its pinyin, and empty cells come last in both directions.
@@ -52,6 +53,10 @@ func (o *listOrder) keyOf(f lookup.Found) (key sortKey, err error) {
 		key.text = o.spell(def.Title.In(o.view.Lang))
 	case "type":
 		key.text = o.spell(o.view.FieldText(def, def.Search.Type, r.Text(def.Search.Type)))
+	case "topic":
+		code, err := o.view.Topic(f)
+		key.text = o.spell(o.view.Label(topic.Table, code))
+		return key, err
 	case "source":
 		key.text = o.spell(o.sourceText(def, r))
 	case "urgency":

@@ -26,6 +26,8 @@ type ListFilter struct {
 	Mediator string `json:"mediator,omitempty" maxLength:"22"`
 	Typical  string `json:"typical,omitempty" enum:"yes"`
 	Year     string `json:"year,omitempty" pattern:"^[0-9]{4}$"`
+	// EventTopic is a code of the table event_topic.
+	EventTopic string `json:"event_topic,omitempty" maxLength:"40"`
 	// Open "true" selects open matters, and "false" closed ones.
 	Open string `json:"open,omitempty" enum:"true,false"`
 	// Clock selects open matters: late ones, those due within a day, those with a card, or urged ones.
@@ -38,7 +40,7 @@ type ListFilter struct {
 // ListQuery asks for a list in an order.
 type ListQuery struct {
 	Filter     ListFilter `json:"filter"`
-	Sort       string     `json:"sort,omitempty" enum:"number,title,kind,type,source,urgency,town,village,holder,state,due,created,changed"`
+	Sort       string     `json:"sort,omitempty" enum:"number,title,kind,type,topic,source,urgency,town,village,holder,state,due,created,changed"`
 	Descending bool       `json:"descending,omitempty"`
 	// Quick stops after 200 matters, so that a page can show them while it asks for the rest.
 	Quick bool `json:"quick,omitempty"`

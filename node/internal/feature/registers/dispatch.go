@@ -1,6 +1,7 @@
 package registers
 
 import (
+	"cmp"
 	"regexp"
 	"slices"
 	"strings"
@@ -15,12 +16,14 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/core/view"
 	"github.com/fengqiao/fengqiao/node/internal/lib/danger"
 	"github.com/fengqiao/fengqiao/node/internal/lib/errs"
+	"github.com/fengqiao/fengqiao/node/internal/lib/topic"
 	"github.com/fengqiao/fengqiao/node/internal/model/precedent"
 )
 
 // DraftProposals is what is proposed while a matter is being written.
 type DraftProposals struct {
-	Type    *api.Usual         `json:"type,omitempty"` // to preselect; from the words alone, whichever type the draft has
+	Type    *api.Usual         `json:"type,omitempty"`  // to preselect; from the words alone, whichever type the draft has
+	Topic   *api.Usual         `json:"topic,omitempty"` // of an event: the one that it has if it is saved like this
 	Units   []Proposal         `json:"units"`
 	Learned *precedent.Learned `json:"learned,omitempty"` // what closed matters say; missing while there are too few
 }
@@ -53,11 +56,21 @@ func conflictIn(m matched) (violence, quarrel string) {
 	return violence, firstOf(quarrelWords, m.text)
 }
 
-// setText enters the words of a matter, and notes whether they tell of abuse in a family, of a child, or of a sexual kind.
-func (m *matched) setText(text string) error {
+// setTexts enters the words of a matter. Of an event it notes the topic, and whether they tell of abuse in a family, of a child,
+// or of a sexual kind.
+func (m *matched) setTexts(p *policy.Policy, texts map[string]any) error {
+	for _, key := range m.def.Search.Text {
+		m.text += records.Text(texts[key]) + "\n"
+	}
+	if m.def.ID != records.KindEvent || strings.TrimSpace(m.text) == "" {
+		return nil
+	}
+	m.topic = topic.Of(records.Text(texts[domain.FieldTitle]), records.Text(texts["content"]), p.Name(m.record.Text(domain.FieldVillage)))
+	if chosen := topic.ByCode(m.record.Text(records.FieldTopic)); chosen != nil && chosen != m.topic.Topic {
+		m.topic = topic.Match{Topic: chosen}
+	}
 	cues, err := catalog.Cues()
-	violent := func(c catalog.Cue) bool { return c.Violent && c.Told(text) != "" }
-	m.text, m.abuse = text, m.def.ID == records.KindEvent && slices.ContainsFunc(cues, violent)
+	m.abuse = slices.ContainsFunc(cues, func(c catalog.Cue) bool { return c.Violent && c.Told(m.text) != "" })
 	return err
 }
 
@@ -74,9 +87,9 @@ func firstOf(words []string, text string) (first string) {
 
 // withConflictUnits puts the police first for violence and for an urgent quarrel, and adds the justice office for a quarrel.
 // An emergency for which nothing is found goes to the office for emergencies. So does danger to life that no keyword matches.
-func withConflictUnits(viewer *view.Viewer, m matched, items []Proposal) []Proposal {
-	named := func(name, reason string) (out []Proposal) {
-		for _, code := range viewer.Policy.UnitsNamed(m.record.Custodian, name) {
+func (l responsibilities) withConflictUnits(viewer *view.Viewer, m matched, items []Proposal) []Proposal {
+	named := func(office, reason string) (out []Proposal) {
+		if code := l.station(office); code != "" {
 			out = append(out, Proposal{Title: viewer.Policy.Name(code), Reason: reason, Values: map[string]any{askedUnit: code}})
 		}
 		return out
@@ -88,11 +101,11 @@ func withConflictUnits(viewer *view.Viewer, m matched, items []Proposal) []Propo
 	urgent := m.record.Text(records.FieldUrgency) == "urgent" || m.grave()
 	switch {
 	case violence != "":
-		items = append(named("派出所", mentions(viewer, violence)), items...)
+		items = append(named("police", mentions(viewer, violence)), items...)
 	case m.abuse:
-		items = append(named("派出所", viewer.Say("涉及暴力或威胁", "it tells of violence or threats")), items...)
+		items = append(named("police", viewer.Say("涉及暴力或威胁", "it tells of violence or threats")), items...)
 	case quarrel != "" && urgent:
-		items = append(named("派出所", viewer.Say("情况紧急，", "urgent, and ")+mentions(viewer, quarrel)), items...)
+		items = append(named("police", viewer.Say("情况紧急，", "urgent, and ")+mentions(viewer, quarrel)), items...)
 	}
 	if quarrel != "" {
 		// It stands before what fits by its type alone, and before what is unsure.
@@ -100,10 +113,10 @@ func withConflictUnits(viewer *view.Viewer, m matched, items []Proposal) []Propo
 		if at < 0 {
 			at = len(items)
 		}
-		items = slices.Insert(items, at, named("司法所", mentions(viewer, quarrel))...)
+		items = slices.Insert(items, at, named("justice", mentions(viewer, quarrel))...)
 	}
 	if len(items) == 0 && m.grave() {
-		return named("应急管理站", viewer.Say("情况危急", "it is an emergency"))
+		return named("emergency", viewer.Say("情况危急", "it is an emergency"))
 	}
 	return items
 }
@@ -114,21 +127,21 @@ func withLearnedUnits(viewer *view.Viewer, m matched, items []Proposal) []Propos
 	if m.learned == nil {
 		return items
 	}
-	const byWords = 2 // what one word of an entry counts
 	for _, unit := range m.learned.Units.Choices {
 		item := Proposal{Title: unit.Text, Reason: viewer.Say("以往相似事项交此办理", "similar matters went there"),
-			Values: map[string]any{askedUnit: unit.Value}, Unsure: !unit.Sure, fits: byWords}
-		at := slices.IndexFunc(items, func(x Proposal) bool { return x.fits < byWords })
+			Values: map[string]any{askedUnit: unit.Value}, Unsure: !unit.Sure, fits: wordFits}
+		at := slices.IndexFunc(items, func(x Proposal) bool { return x.fits < wordFits })
 		if at < 0 {
 			at = len(items)
 		}
 		if listed := slices.IndexFunc(items, func(x Proposal) bool { return x.Values[askedUnit] == unit.Value }); listed >= 0 {
 			reasons := []string{items[listed].Reason, item.Reason}
-			if items[listed].fits < byWords {
+			if items[listed].fits < wordFits {
 				slices.Reverse(reasons) // A button has room for the first reason only.
 			}
 			item, at = items[listed], min(at, listed)
-			item.Reason, item.fits = strings.Join(reasons, viewer.Say("；", "; ")), max(item.fits, byWords)
+			item.Reason, item.fits = strings.Join(reasons, viewer.Say("；", "; ")), max(item.fits, wordFits)
+			item.Unsure = item.Unsure && !unit.Sure
 			items = slices.Delete(items, listed, listed+1)
 		}
 		if unit.Sure && !leadsEmergency(m, items) {
@@ -203,7 +216,7 @@ func shortName(tenant, unit string) string {
 	return unit
 }
 
-// draftProposals proposes a type and units for a matter that is not saved yet. Nobody is proposed where somebody is accused,
+// draftProposals proposes a type, a topic and units for an unsaved matter. Nobody is proposed where somebody is accused,
 // or where the form asks whether somebody is: the likeliest unit is often the accused's own.
 func (b *Registers) draftProposals(c *route.Call, in api.SimilarInput) (DraftProposals, error) {
 	out := DraftProposals{Units: []Proposal{}}
@@ -219,12 +232,7 @@ func (b *Registers) draftProposals(c *route.Call, in api.SimilarInput) (DraftPro
 			draft.Open[f.Key] = code
 		}
 	}
-	said := ""
-	for _, key := range def.Search.Text {
-		text, _ := in.Fields[key].(string)
-		said += text + "\n"
-	}
-	err := m.setText(said)
+	err := m.setTexts(p, in.Fields)
 	if err != nil {
 		return out, err
 	}
@@ -233,11 +241,14 @@ func (b *Registers) draftProposals(c *route.Call, in api.SimilarInput) (DraftPro
 		return out, err
 	}
 	out.Learned = m.learned
-	code, err := b.likelyType(c, m)
+	if t := m.topic.Topic; t != nil {
+		out.Topic = &api.Usual{Path: records.FieldTopic, Value: t.Code, Text: viewer.Say(t.ZH, t.EN)}
+	}
+	list, err := b.responsibilitiesOf(c, draft.Custodian, []string{askedUnit})
 	if err != nil {
 		return out, err
 	}
-	if path := def.Search.Type; code != "" {
+	if path, code := def.Search.Type, list.likelyType(m); code != "" {
 		out.Type = &api.Usual{Path: path, Value: code, Text: viewer.FieldText(def, path, code)}
 		if draft.Text(path) == "" {
 			draft.Open[path] = code
@@ -253,37 +264,36 @@ func (b *Registers) draftProposals(c *route.Call, in api.SimilarInput) (DraftPro
 	}
 	m.wanted = b.fitsOf(def, draft)
 	m.dropUnfitChoices(p)
-	out.Units, err = b.proposalsFor(c, m, []string{askedUnit})
-	return out, err
+	out.Units = b.best(viewer, list, m, []string{askedUnit})
+	return out, nil
 }
 
 // likelyType returns the type to preselect, or "". What past matters say for sure comes before the list of responsibilities,
 // but never makes violence, a quarrel or an emergency into something else.
-func (b *Registers) likelyType(c *route.Call, m matched) (string, error) {
+func (l responsibilities) likelyType(m matched) string {
 	switch violence, quarrel := conflictIn(m); {
 	case quarrel != "":
-		return typeDispute, nil
+		return typeDispute
 	case violence != "" || m.abuse:
-		return typePublicOrder, nil
+		return typePublicOrder
 	}
-	listed, err := b.listedType(c, m)
+	listed := cmp.Or(l.listedType(m), l.typeOf(m))
 	if !m.isEmergency(listed) && m.learned != nil {
 		if types := m.learned.Types.Choices; len(types) > 0 && types[0].Sure {
-			return types[0].Value, err
+			return types[0].Value
 		}
 	}
-	return listed, err
+	return listed
 }
 
 // listedType returns the type of the entries whose words fit the text best, or "" if they disagree. An emergency wins a tie.
-func (b *Registers) listedType(c *route.Call, m matched) (string, error) {
+func (l responsibilities) listedType(m matched) string {
 	field, typed := m.def.FieldAt(m.def.Search.Type)
 	if !typed || field.Table == "" {
-		return "", nil
+		return ""
 	}
 	best, likely := 0, ""
-	proposers, err := b.proposers(c, m.record.Custodian, []string{askedUnit})
-	for _, e := range proposers {
+	for _, e := range l.proposers {
 		// A single character, such as 火 in 火锅, says too little.
 		words := slices.DeleteFunc(e.wordsIn(m.text), func(word string) bool { return utf8.RuneCountInString(word) < 2 })
 		for _, f := range e.register.Fields {
@@ -299,5 +309,5 @@ func (b *Registers) listedType(c *route.Call, m matched) (string, error) {
 			}
 		}
 	}
-	return likely, err
+	return likely
 }

@@ -56,13 +56,13 @@ func TestDispatchProposals(t *testing.T) {
 		{"街上有人持刀", "normal", "03", []string{"派出所"}},
 		{"钱芳被老公打了，躲在娘家", "normal", "03", []string{"派出所"}},
 		{"酒后把七岁儿子打得浑身是伤", "normal", "03", []string{"派出所"}},
-		{"隔壁在打孩子", "normal", "03", []string{"派出所"}},
+		{"隔壁在打孩子", "normal", "03", []string{"派出所", "司法所"}},
 		{"阿婆被儿媳虐待", "normal", "03", []string{"派出所"}},
 		{"前夫天天跟踪她", "normal", "03", []string{"派出所"}},
-		{"留守儿童需要书包", "normal", "", nil},
+		{"留守儿童需要书包", "normal", "01", nil},
 		{"路灯坏了还有噪音", "normal", "01", []string{"综合执法队"}},
 		{"老人要动手术", "urgent", "", nil},
-		{"邻居家的路灯", "normal", "", []string{"综合执法队", "司法所"}},
+		{"邻居家的路灯", "normal", "01", []string{"综合执法队", "司法所"}},
 		{"火锅店", "normal", "", []string{"综合执法队"}},
 	} {
 		fields := map[string]any{"title": c.title, "urgency": c.urgency}

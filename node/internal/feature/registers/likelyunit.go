@@ -26,17 +26,20 @@ type likelyBasis struct {
 	minute          int64 // The past matters that speak for a unit may change.
 }
 
-// responsibilities is a tenant's list of them, as one request reads it.
-type responsibilities struct {
-	proposers []proposer
-	basis     likelyBasis
+// knownList is a tenant's list of responsibilities with what its proposals depend on.
+type knownList struct {
+	responsibilities
+	basis likelyBasis
 }
 
 var entrySeed = maphash.MakeSeed()
 
-func (b *Registers) responsibilitiesOf(ctx context.Context, v *view.Viewer, tenant string) (list responsibilities, err error) {
+func (b *Registers) knownListOf(ctx context.Context, v *view.Viewer, tenant string) (list knownList, err error) {
 	list.basis = likelyBasis{models: b.past.Version(), minute: v.Now / time.Minute.Milliseconds()}
-	list.proposers, err = b.proposers(&route.Call{Context: ctx, Caller: v.Caller}, tenant, []string{askedUnit})
+	list.responsibilities, err = b.responsibilitiesOf(&route.Call{Context: ctx, Caller: v.Caller}, tenant, []string{askedUnit})
+	for _, code := range list.off {
+		list.basis.entries += maphash.String(entrySeed, code)
+	}
 	for _, e := range list.proposers {
 		list.basis.entries += maphash.Comparable(entrySeed, [2]any{e.id, e.changed})
 	}
@@ -46,14 +49,14 @@ func (b *Registers) responsibilitiesOf(ctx context.Context, v *view.Viewer, tena
 // likelyUnit finds the first proposal for dispatching a matter that may be preselected.
 // Nobody is proposed where somebody is accused.
 func (b *Registers) likelyUnit(ctx context.Context, v *view.Viewer) precedent.UnitFinder {
-	memos, byTenant := b.likely.For(v), map[string]responsibilities{}
+	memos, byTenant := b.likely.For(v), map[string]knownList{}
 	return func(f lookup.Found) (unit precedent.Proposed, err error) {
 		if f.Sight < domain.SightText || domain.Accuses(f.Def, f.Record) {
 			return unit, nil
 		}
 		list, known := byTenant[f.Record.Custodian]
 		if !known {
-			if list, err = b.responsibilitiesOf(ctx, v, f.Record.Custodian); err != nil {
+			if list, err = b.knownListOf(ctx, v, f.Record.Custodian); err != nil {
 				return unit, err
 			}
 			byTenant[f.Record.Custodian] = list
@@ -65,20 +68,20 @@ func (b *Registers) likelyUnit(ctx context.Context, v *view.Viewer) precedent.Un
 		if last, known := memos.Get(f.Record); known && last.basis == list.basis && last.cry == cry {
 			return last.unit, nil
 		}
-		if unit, err = b.sureUnit(v, f, list.proposers); err == nil {
+		if unit, err = b.sureUnit(v, f, list.responsibilities); err == nil {
 			memos.Put(f.Record, likely{unit, list.basis, cry})
 		}
 		return unit, err
 	}
 }
 
-func (b *Registers) sureUnit(v *view.Viewer, f lookup.Found, proposers []proposer) (none precedent.Proposed, err error) {
+func (b *Registers) sureUnit(v *view.Viewer, f lookup.Found, list responsibilities) (none precedent.Proposed, err error) {
 	asked := []string{askedUnit}
 	m, err := b.match(v, f.Def, f.Record, asked, false)
 	if err != nil {
 		return none, err
 	}
-	for _, item := range b.best(v, proposers, m, asked) {
+	for _, item := range b.best(v, list, m, asked) {
 		if !item.Unsure {
 			return precedent.Proposed{Code: records.Text(item.Values[askedUnit]), ShortName: item.Unit, Reason: item.Reason}, nil
 		}

@@ -13,6 +13,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/core/route"
 	"github.com/fengqiao/fengqiao/node/internal/core/view"
 	"github.com/fengqiao/fengqiao/node/internal/lib/errs"
+	"github.com/fengqiao/fengqiao/node/internal/lib/topic"
 	"github.com/fengqiao/fengqiao/node/internal/model/precedent"
 )
 
@@ -30,7 +31,7 @@ type Proposal struct {
 	Reason string         `json:"reason"`
 	Unit   string         `json:"unit,omitempty"`   // the short name of the unit that it proposes for a dispatch
 	Values map[string]any `json:"values"`           // by what the step asks
-	Unsure bool           `json:"unsure,omitempty"` // only past matters speak for it, and not clearly enough to preselect it
+	Unsure bool           `json:"unsure,omitempty"` // too little speaks for it to preselect it
 
 	byWords    bool // A keyword of the entry occurs in the matter.
 	fits, load int
@@ -39,6 +40,7 @@ type Proposal struct {
 
 const (
 	mostProposals = 3
+	wordFits      = 2  // what a word of an entry counts, which says more than a type that many things have
 	mostLoad      = 99 // that is counted
 	// fieldWords of an entry are those by which a matter is known to be meant.
 	fieldWords = "words"
@@ -67,8 +69,12 @@ func (b *Registers) proposals(c *route.Call, _ route.None) (ProposalList, error)
 		return out, err
 	}
 	out.Learned = m.learned
-	out.Items, err = b.proposalsFor(c, m, asked)
-	if step := c.Query("step"); err == nil && step != "" && slices.Contains(asked, askedUnit) {
+	list, err := b.responsibilitiesOf(c, r.Custodian, asked)
+	if err != nil {
+		return out, err
+	}
+	out.Items = b.best(v, list, m, asked)
+	if step := c.Query("step"); step != "" && slices.Contains(asked, askedUnit) {
 		out.Items, err = b.validFor(c, r, step, out.Items)
 	}
 	return out, err
@@ -79,11 +85,11 @@ func (b *Registers) match(
 	viewer *view.Viewer, def *domain.Definition, r *domain.Record, asked []string, types bool,
 ) (m matched, err error) {
 	m = matched{def: def, record: r, wanted: b.fitsOf(def, r)}
-	text, err := b.textOf(viewer, def, r)
+	texts, err := b.textsOf(viewer, def, r)
 	if err != nil {
 		return m, err
 	}
-	if err = m.setText(text); err != nil || !slices.Contains(asked, askedUnit) {
+	if err = m.setTexts(viewer.Policy, texts); err != nil || !slices.Contains(asked, askedUnit) {
 		return m, err
 	}
 	if m.cry, err = b.app.Intake.BecomesEmergency(viewer.Caller, r); err != nil {
@@ -94,19 +100,10 @@ func (b *Registers) match(
 	return m, err
 }
 
-// proposalsFor lists the best proposals for a matter or a draft, with each unit once.
-func (b *Registers) proposalsFor(c *route.Call, m matched, asked []string) ([]Proposal, error) {
-	proposers, err := b.proposers(c, m.record.Custodian, asked)
-	if err != nil {
-		return []Proposal{}, err
-	}
-	return b.best(b.app.Views.For(c.Caller), proposers, m, asked), nil
-}
-
-// best ranks what some entries propose for a matter.
-func (b *Registers) best(viewer *view.Viewer, proposers []proposer, m matched, asked []string) []Proposal {
+// best lists the best proposals for a matter or a draft, with each unit once.
+func (b *Registers) best(viewer *view.Viewer, list responsibilities, m matched, asked []string) []Proposal {
 	items := []Proposal{}
-	for _, e := range proposers {
+	for _, e := range list.proposers {
 		if item, ok := b.propose(viewer, e, m, asked); ok && !m.unfit(viewer.Policy, records.Text(item.Values[askedUnit])) {
 			items = append(items, item)
 		}
@@ -118,7 +115,9 @@ func (b *Registers) best(viewer *view.Viewer, proposers []proposer, m matched, a
 		items = items[:weak] // beside what fits well
 	}
 	if slices.Contains(asked, askedUnit) {
-		items = distinctUnits(viewer.Policy, m.record.Custodian, withConflictUnits(viewer, m, withLearnedUnits(viewer, m, items)))
+		items = withLearnedUnits(viewer, m, list.withShippedUnits(viewer, m, items))
+		items = withVillage(viewer, m, list.withConflictUnits(viewer, m, items))
+		items = distinctUnits(viewer.Policy, m.record.Custodian, items)
 	}
 	return items[:min(mostProposals, len(items))]
 }
@@ -175,22 +174,18 @@ type matched struct {
 	record  *domain.Record // of a draft, only the custodian and the codes
 	wanted  []string       // as table:code
 	text    string
+	topic   topic.Match        // without a topic for other kinds than events
 	learned *precedent.Learned // nil with too little history
-	abuse   bool               // See setText.
+	abuse   bool               // See setTexts.
 	cry     bool               // It has an alarm of danger that nobody has judged, so its dispatch makes it an emergency.
 }
 
-// textOf is what people wrote in a matter, for words that tell what it is about.
-func (b *Registers) textOf(viewer *view.Viewer, def *domain.Definition, r *domain.Record) (string, error) {
+// textsOf is what people wrote in a matter, for words that tell what it is about.
+func (b *Registers) textsOf(viewer *view.Viewer, def *domain.Definition, r *domain.Record) (map[string]any, error) {
 	if viewer.Policy.WithholdsReporter(viewer.Caller, r) { // A proposal quotes the words that it found.
-		return "", nil
+		return nil, nil
 	}
-	values, err := b.app.Records.Inspect(r).Values(def.Search.Text...)
-	var text strings.Builder
-	for _, key := range def.Search.Text {
-		text.WriteString(records.Text(values[key]) + "\n")
-	}
-	return text.String(), err
+	return b.app.Records.Inspect(r).Values(def.Search.Text...)
 }
 
 // fitsOf lists the codes and places of a matter.
@@ -233,8 +228,12 @@ func (b *Registers) withParents(wanted []string) []string {
 
 func (b *Registers) propose(viewer *view.Viewer, e proposer, m matched, asked []string) (Proposal, bool) {
 	register, words := e.register, e.wordsIn(m.text)
-	if len(words) == 0 && !slices.ContainsFunc(e.codes, func(code string) bool { return slices.Contains(m.wanted, code) }) {
+	byTopic := m.topic.Topic != nil && register.ID == kindDuty && e.title == m.topic.ZH
+	if len(words) == 0 && !byTopic && !slices.ContainsFunc(e.codes, func(code string) bool { return slices.Contains(m.wanted, code) }) {
 		return Proposal{}, false // Most entries end here, before any sentence is made.
+	}
+	if len(words) == 0 && !byTopic && len(e.keywords) > 0 && m.topic.Topic != nil && m.topic.Code != topic.Other {
+		return Proposal{}, false // The entry shares only the type, and the event is known to be about something else.
 	}
 	values := e.values
 	if committee, has := register.Proposes[domain.FieldCommittee]; has { // That a committee has the case says nothing for it.
@@ -251,9 +250,13 @@ func (b *Registers) propose(viewer *view.Viewer, e proposer, m matched, asked []
 		return out, false // A case is not moved to another township's committee by naming it.
 	}
 	reasons := []string{reason}
-	out.byWords = len(words) > 0
+	out.byWords = len(words) > 0 || byTopic
+	if byTopic {
+		out.fits, reasons = out.fits+wordFits, []string{m.topicReason(viewer), reason}
+		words = slices.DeleteFunc(words, func(word string) bool { return word == m.topic.Words })
+	}
 	for _, word := range words {
-		out.fits += 2 // says more than a type that many things have
+		out.fits += wordFits
 		reasons = slices.Insert(reasons, len(reasons)-1, mentions(viewer, word))
 	}
 	var texts []string

@@ -12,6 +12,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/app"
 	"github.com/fengqiao/fengqiao/node/internal/core/catalog"
+	"github.com/fengqiao/fengqiao/node/internal/core/facts"
 	"github.com/fengqiao/fengqiao/node/internal/core/jobs"
 	"github.com/fengqiao/fengqiao/node/internal/core/ledger"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
@@ -31,11 +32,13 @@ type Registers struct {
 	mu     sync.Mutex
 	pools  map[string]*pool // by tenant and kind
 	likely view.Memo[likely]
+	// dutiesOff has the topics whose row of the shipped list a tenant has turned off.
+	dutiesOff *facts.Set
 }
 
 // New registers the feature.
 func New(a *app.App, reg *app.Registry, past *precedent.Precedents) *Registers {
-	b := &Registers{app: a, past: past, pools: map[string]*pool{}}
+	b := &Registers{app: a, past: past, pools: map[string]*pool{}, dutiesOff: reg.Facts("duties_off", nil)}
 	reg.Routes(b.routes()...)
 	b.joinInbox(reg)
 	reg.Index(ledger.Lists{Part: "registers", Version: 2, Of: uses, Feeds: wantedErased})

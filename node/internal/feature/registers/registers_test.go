@@ -321,7 +321,8 @@ func TestProposals(t *testing.T) {
 	}
 	noise := create("event", "register", map[string]any{"title": "广场舞太吵", "type": "01", "source": "phone", "village": fixture.Village})
 	got := proposed("duty", noise, "urgency,to")
-	if len(got) != 1 || got[0].Values["to"] != station || !strings.Contains(got[0].Reason, "广场舞") {
+	if len(got) != 2 || got[0].Values["to"] != station || got[1].Values["to"] != fixture.Village ||
+		!strings.Contains(got[0].Reason, "广场舞") {
 		t.Errorf("%+v", got)
 	}
 	if got := proposed("duty", noise, "note"); len(got) != 0 {

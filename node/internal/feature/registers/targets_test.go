@@ -38,7 +38,7 @@ func TestProposedUnitsAreTargetsOfTheStep(t *testing.T) {
 			t.Errorf("%s proposes %v, want %v", step, got, want)
 		}
 	}
-	proposes("duty", "dispatch", fixture.Station)
+	proposes("duty", "dispatch", fixture.Station, fixture.Village)
 	r = b.Take("duty", r, "dispatch", matter.Input{Inputs: map[string]any{"to": fixture.Village}})
 	r = b.Take("cadre", r, "sign", matter.Input{})
 	proposes("cadre", "dispatch_down", second, first)

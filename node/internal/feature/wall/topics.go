@@ -8,9 +8,6 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/lib/topic"
 )
 
-// specialGroups is the type of events about people in care or under supervision.
-const specialGroups = "04"
-
 // wallTopics adds topics to the rows of a snapshot. It runs after the lists are cut, so that it reads few texts.
 func (v *wallView) wallTopics(w *api.WallSnapshot) error {
 	wanted := map[string][]*string{}
@@ -36,29 +33,34 @@ func (v *wallView) wallTopics(w *api.WallSnapshot) error {
 			return err
 		}
 		for _, into := range rows {
-			*into = v.view.Say(found.ZH, found.EN)
+			*into = v.view.Label(topic.Table, found)
 		}
 	}
 	return nil
 }
 
-// topicOf returns the topic of an ordinary event. Other kinds have none, nor has an event that may yet have to be restricted,
-// or an emergency whose scene is kept off the wall.
-func (v *wallView) topicOf(id envelope.RecordID) (none topic.Topic, err error) {
+// topicOf returns the code of an event's public topic, or "" where the type says more. The wall is stricter than other readers:
+// it names no topic for words that may accuse a colleague, or for an emergency whose scene is kept off the wall.
+func (v *wallView) topicOf(id envelope.RecordID) (string, error) {
 	r, err := v.app.Records.Record(id)
-	if err != nil || r.Definition.ID != "event" || r.Text("type") == specialGroups {
-		return none, err
+	if err != nil {
+		return "", err
 	}
-	if mark, _ := deskWord(r); mark == records.MarkOffWall || records.IsEmergency(r) && !fieldConfirmed(r, domain.FieldTitle) {
-		return none, nil
+	def, known := v.view.Policy.Definition(r.Definition)
+	if mark, _ := deskWord(r); !known || mark == records.MarkOffWall || records.IsEmergency(r) && !fieldConfirmed(r, domain.FieldTitle) {
+		return "", nil
+	}
+	topics, err := v.app.Records.TopicsOf(def, r)
+	if err != nil || topics.Public == "" || topics.Public == topic.Other {
+		return "", err
 	}
 	values, err := v.app.Records.Inspect(r).Values(domain.FieldTitle, "content")
 	if err != nil {
-		return none, err
+		return "", err
 	}
-	title, content := records.Text(values[domain.FieldTitle]), records.Text(values["content"])
-	if cued, err := v.app.Records.HasCue(r, title+"\n"+content); err != nil || cued {
-		return none, err
+	text := records.Text(values[domain.FieldTitle]) + "\n" + records.Text(values["content"])
+	if cued, err := v.app.Records.HasCue(r, text); err != nil || cued {
+		return "", err
 	}
-	return topic.Of(title, content), nil
+	return topics.Public, nil
 }

@@ -1,61 +1,83 @@
-// Package topic says in a word what an event is about, such as street lights or unpaid wages.
+// Package topic says in a word what an event is about, such as street lights or unpaid wages, and which offices answer for that.
 // The word comes from a fixed list and never from the event, so it can be shown where the event's text cannot.
 package topic
 
 import (
 	_ "embed"
+	"fmt"
 	"slices"
 	"strings"
 	"sync"
+
+	"github.com/goccy/go-yaml"
 )
 
 var (
-	//go:embed topics.txt
-	topicFile string
+	//go:embed topics.yaml
+	topicFile []byte
+	//go:embed offices.yaml
+	officeFile []byte
 	//go:embed private.txt
 	privateFile string
 )
 
-// Topic is a name in both languages. The zero value is no topic.
-type Topic struct{ ZH, EN string }
+const (
+	// Table is the code table in which the catalogue offers the topics.
+	Table = "event_topic"
+	// Other is the code of what fits no topic, and of what must not show its own.
+	Other = "other"
+	// Village stands among the offices for the village in which something happened.
+	Village = "village"
+)
 
-// A rule gives its topic to a title that has all its words.
-type rule struct {
-	words []string
-	topic Topic
+// Topic is a row of topics.yaml, which explains the fields.
+type Topic struct {
+	Code    string   `yaml:"code"`
+	ZH      string   `yaml:"zh"`
+	EN      string   `yaml:"en"`
+	Type    string   `yaml:"type"`
+	Offices []string `yaml:"offices"`
+	Tells   string   `yaml:"tells"`
+	Hints   string   `yaml:"hints"`
 }
 
-func entries(file string) []string {
-	return slices.DeleteFunc(strings.Split(file, "\n"), func(line string) bool { return line == "" || line[0] == '#' })
+type topicList struct {
+	Topics     []*Topic `yaml:"topics"`
+	Misleading string   `yaml:"misleading"`
 }
 
-var privateWords = sync.OnceValue(func() []string { return strings.Fields(strings.Join(entries(privateFile), " ")) })
-
-// rules has the telling words of all topics first, then the hints.
-var rules = sync.OnceValue(func() (all []rule) {
-	const telling, hinting = 2, 3
-	for _, column := range []int{telling, hinting} {
-		for _, line := range entries(topicFile) {
-			columns := strings.Split(line, "|")
-			for _, words := range strings.Fields(columns[column]) {
-				all = append(all, rule{strings.Split(words, "+"), Topic{columns[0], columns[1]}})
-			}
+// embedded decodes a file of the release when it is first needed. The package's tests exclude a failure.
+func embedded[T any](file []byte) func() T {
+	return sync.OnceValue(func() (out T) {
+		if err := yaml.UnmarshalWithOptions(file, &out, yaml.Strict()); err != nil {
+			panic(fmt.Errorf("topic: %w", err))
 		}
+		return out
+	})
+}
+
+var list, officeNames = embedded[topicList](topicFile), embedded[map[string]string](officeFile)
+
+// All returns the topics, with Other last. Callers must not change them.
+func All() []*Topic { return list().Topics }
+
+// ByCode returns a topic, or nil.
+func ByCode(code string) *Topic {
+	if at := slices.IndexFunc(All(), func(t *Topic) bool { return t.Code == code }); at >= 0 {
+		return All()[at]
 	}
-	return all
+	return nil
+}
+
+// OfficeNames returns the words by which a station's name shows that it is some office, the surest first.
+func OfficeNames(office string) []string { return strings.Fields(officeNames()[office]) }
+
+var privateWords = sync.OnceValue(func() []string {
+	_, words, _ := strings.Cut(privateFile, "\n") // The first line is a comment.
+	return strings.Fields(words)
 })
 
-// Of returns the topic of an event's title. There is none if the title or the description touches on something private.
-func Of(title, description string) Topic {
-	for _, word := range privateWords() {
-		if strings.Contains(title, word) || strings.Contains(description, word) {
-			return Topic{}
-		}
-	}
-	for _, r := range rules() {
-		if !slices.ContainsFunc(r.words, func(word string) bool { return !strings.Contains(title, word) }) {
-			return r.topic
-		}
-	}
-	return Topic{}
+// IsPrivate reports whether a text touches on something private.
+func IsPrivate(text string) bool {
+	return slices.ContainsFunc(privateWords(), func(word string) bool { return strings.Contains(text, word) })
 }

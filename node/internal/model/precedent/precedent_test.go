@@ -91,7 +91,7 @@ func TestLearnsWhenThereIsEnoughAndThenEachNight(t *testing.T) {
 	b.MustCreate("duty", "event", "register", fields{"title": "还没有办结", "type": "01"})
 	b.filed(fields{"title": "受到保护", "type": "01", "restricted": "minor"})
 	b.Advance(time.Minute)
-	if got := b.draft("duty", advice); got.Learned != nil || got.Type != nil || len(got.Units) > 0 {
+	if got := b.draft("duty", advice); got.Learned != nil || len(got.Units) != 1 || got.Units[0].Reason != "提到“法律咨询”" {
 		t.Fatalf("with too little history: %+v", got)
 	}
 	// The unit that returned a matter is not the one that is learned.
@@ -139,7 +139,7 @@ func TestHistoryJoinsTheResponsibilityList(t *testing.T) {
 		{fields{"title": "申请法律咨询", "place": "起火"}, "07", "派出所 司法所"},
 		{fields{"title": "申请法律咨询", "urgency": "emergency"}, "06", "派出所 司法所"},
 		{fields{"title": "申请法律咨询", "restricted": "informer"}, "05", ""},
-		{fields{"title": "甲乙两户来电"}, "", ""},
+		{fields{"title": "甲乙来电"}, "", ""},
 	} {
 		got, typ := b.draft("duty", c.draft), ""
 		if got.Type != nil {
@@ -151,7 +151,7 @@ func TestHistoryJoinsTheResponsibilityList(t *testing.T) {
 	}
 
 	// A report that arrives gets the same, and only a sure unit becomes the button of its row.
-	for title, want := range map[string]string{"申请补办户口本和身份证明": "", "申请法律咨询": fixture.Station} {
+	for title, want := range map[string]string{"申请使用会场举办一次聚会": "", "申请法律咨询": fixture.Station} {
 		r := b.NewEvent("grid", title)
 		query := map[string]string{"record": r.ID.String(), "asks": "to"}
 		saved, err := apptest.Read[registers.ProposalList](b.Box, "duty", "listProposals", query)
@@ -201,10 +201,10 @@ func TestRestrictedAndErasedMattersAreForgotten(t *testing.T) {
 		},
 		"erased": func(r *domain.Record) { b.EraseNow(r) },
 	} {
-		r := b.closed(fields{"title": "蜂箱被盗", "type": "03"}, "station", fixture.Station)
+		r := b.closed(fields{"title": "蜂箱被挪", "type": "03"}, "station", fixture.Station)
 		b.Advance(24 * time.Hour)
 		speaks := func() bool {
-			answer, err := json.Marshal(b.draft("duty", fields{"title": "蜂箱被盗"}))
+			answer, err := json.Marshal(b.draft("duty", fields{"title": "蜂箱被挪"}))
 			if err != nil {
 				t.Fatal(err)
 			}

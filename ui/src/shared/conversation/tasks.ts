@@ -24,9 +24,11 @@ const listed = new Map(tasks.flatMap((task) => (members[task] ?? []).map((word) 
 /** A mediation stays open in these states until its file is closed. */
 const givenUp = ['failed', 'terminated', 'withdrawn', 'rejected']
 
-/** Whether another form does the work of a step: terminating covers failure, a payment begins performance, and a visit rates. */
+/** Whether another form does the work of a step: terminating covers failure, a payment begins performance, and a visit rates.
+ *  A topic is corrected where it is shown. */
 export const isCovered = (kind: Kind, state: string, step: string) =>
-  kind.id === 'mediation' && (['fail', 'perform_part'].includes(step) || (step === 'rate' && state === 'archived'))
+  step === 'set_topic' ||
+  (kind.id === 'mediation' && (['fail', 'perform_part'].includes(step) || (step === 'rate' && state === 'archived')))
 
 export function taskOf(kind: Kind, action: Action): Task {
   const step = kind.steps.find((s) => s.id === action.step)

@@ -13,6 +13,8 @@ number: {step: report,
 fields:
   - {key: title, title: {zh: 事件名称, en: Subject}, type: text, sensitivity: team, required: true, max: 60}
   - {key: type, title: {zh: 事件大类, en: Type}, type: code, table: event_type, required: true}
+  # Only what a person chose. Without it, the topic follows from the words.
+  - {key: topic, title: {zh: 事件小类, en: Topic}, type: code, table: event_topic}
   - {key: line, title: {zh: 业务条线, en: Business line}, type: code, table: business_line}
   - {key: dispute_type, title: {zh: 矛盾纠纷类别, en: Dispute type}, type: code, table: dispute_type}
   - {key: urgency, title: {zh: 紧急程度, en: Urgency}, type: code, table: urgency, default: normal}
@@ -248,6 +250,15 @@ steps:
     inputs:
       - {key: reason, title: {zh: 原因, en: Reason}, type: code, table: withdraw_reason, required: true}
     note: optional
+
+  - id: set_topic
+    title: {zh: 更正小类, en: Correct the topic}
+    effect: move
+    from: ["*"]
+    roles: [duty_officer, leader, county_officer]
+    where: [custodian]
+    needs: [{absent: restricted}]
+    fields: [{key: topic, required: true}]
 
   # What an informer brought is seen by those whom this names, and by nobody else.
   - id: name

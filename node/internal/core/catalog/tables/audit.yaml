@@ -78,6 +78,8 @@ tables:
       - {code: county_join, zh: 加入县级联网, en: County joined}
       - {code: county_address, zh: 设置本机接入地址, en: Address of the box set}
       - {code: county_remove, zh: 移出县级联网, en: Box removed from the county}
+      - {code: duty_off, zh: 停用自带的权责事项, en: Shipped responsibility turned off}
+      - {code: duty_on, zh: 启用自带的权责事项, en: Shipped responsibility turned on}
       - {code: county_level, zh: 启用新规则级别, en: Newer rules in force}
       - {code: county_level_postpone, zh: 推迟启用新规则, en: Newer rules put off}
       - {code: county_drill, zh: 断网演练, en: Planned outage}
