@@ -89,6 +89,7 @@ type User struct {
 	Username string `json:"username"`
 	Name     string `json:"name"`
 	Phone    string `json:"phone,omitempty"` // of who is on duty, for those who run the centre
+	Note     string `json:"note,omitempty"`  // on a roster: that they have no login, or have the desk's rights for the shift
 }
 
 // Grant is a role for an organisation, with what people call them.
@@ -97,6 +98,8 @@ type Grant struct {
 	RoleTitle        string `json:"role_title"`
 	Organisation     string `json:"organisation"`
 	OrganisationName string `json:"organisation_name"`
+	Shift            string `json:"shift,omitempty"`     // the id of the shift that lends the role
+	ReadOnly         bool   `json:"read_only,omitempty"` // No step can be taken under it before the newer rules are in force.
 }
 
 // Box is the machine that answers.
@@ -536,7 +539,7 @@ type Dispatch struct {
 	Told        bool   `json:"told,omitempty"`         // and did so after the unit last got work
 }
 
-// Unreached is an office to which a matter went and where nobody has an account
+// Unreached is an office to which a matter went and where nobody has signed in for thirty days
 // yet.
 type Unreached struct {
 	ID    string `json:"id"`

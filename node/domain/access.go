@@ -40,6 +40,8 @@ func AdminRoles() []string { return slices.Clone(adminRoles) }
 type Grant struct {
 	Role         string
 	Organisation string
+	// Shift is the id of the shift that lends the role to somebody on the roster. No account stores such a grant.
+	Shift string
 }
 
 // Excludes reports whether two roles are kept apart: any two of the three

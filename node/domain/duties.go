@@ -51,10 +51,10 @@ const LevelSoleAdmin = 5
 // SoleAdminGrants returns the grants of somebody who administers an organisation's box alone, and may also work its desk.
 func SoleAdminGrants(organisation string, desk bool) (grants []Grant) {
 	if desk {
-		grants = append(grants, Grant{RoleDutyOfficer, organisation})
+		grants = append(grants, Grant{Role: RoleDutyOfficer, Organisation: organisation})
 	}
 	for _, role := range adminRoles {
-		grants = append(grants, Grant{role, organisation})
+		grants = append(grants, Grant{Role: role, Organisation: organisation})
 	}
 	return grants
 }

@@ -22,7 +22,7 @@ var numbering = []Effect{Create, Renumber}
 // of the right type, and asks for those that the step requires.
 func (f *folding) checkInputs() *envelope.Verdict {
 	for path, v := range f.op.Open {
-		if !reserved(path) {
+		if !reserved(path) || path == InShift && ShiftOf(f.op) != "" {
 			continue
 		}
 		field := f.step.input(path)

@@ -3,7 +3,23 @@ package domain
 import (
 	"cmp"
 	"slices"
+
+	"github.com/fengqiao/fengqiao/cluster/envelope"
 )
+
+// From LevelShiftDesk on, any step may have the input InShift: the id of the shift under which its author acted as a duty officer.
+const (
+	LevelShiftDesk = 5
+	InShift        = "_shift"
+)
+
+// ShiftOf returns that input, or "" if the operation has none that its level knows.
+func ShiftOf(op *envelope.Operation) string {
+	if op.Level < LevelShiftDesk {
+		return ""
+	}
+	return input(op, InShift)
+}
 
 // DutyLoad is how much one person was on duty: shifts, those over a night,
 // and those on days that others had off.

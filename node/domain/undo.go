@@ -96,7 +96,7 @@ func (f *folding) prepareUndo(r *Record) *envelope.Verdict {
 	if _, ok := r.Undoable(f.def, f.op.Actor); !ok {
 		return verdict(envelope.Invalid, ReasonNothing)
 	}
-	if len(f.op.Open)+len(f.op.Sealed) > 0 {
+	if given := len(f.op.Open) + len(f.op.Sealed); given > 1 || given == 1 && ShiftOf(f.op) == "" {
 		return verdict(envelope.Invalid, ReasonInput)
 	}
 	return nil

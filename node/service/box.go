@@ -60,7 +60,7 @@ func (b Box) CreateOrganisation(ctx context.Context, c Caller, in api.Organisati
 // ActAs returns a caller with the rights of an account, and notes that in the audit log.
 func (b Box) ActAs(username string) (Caller, error) { return b.core.System.People.ActAs(username) }
 
-// CallerByName returns a caller with the rights of an account.
+// CallerByName returns a caller with the rights of an account. Its unit then counts as one in which somebody has signed in.
 func (b Box) CallerByName(username string) (Caller, bool) {
 	return b.core.System.People.CallerByName(username)
 }

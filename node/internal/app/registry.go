@@ -12,6 +12,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/core/jobs"
 	"github.com/fengqiao/fengqiao/node/internal/core/ledger"
 	"github.com/fengqiao/fengqiao/node/internal/core/matter"
+	"github.com/fengqiao/fengqiao/node/internal/core/policy"
 	"github.com/fengqiao/fengqiao/node/internal/core/route"
 	"github.com/fengqiao/fengqiao/node/internal/core/store"
 	"github.com/fengqiao/fengqiao/node/internal/core/view"
@@ -133,8 +134,12 @@ func (r *Registry) AlarmRule(reason string, rule matter.AlarmRule) {
 	r.open().Matters.StepHooks.Alarms[reason] = rule
 }
 
-// Roster provides the shift on duty, which reads held matters, and the person who is called after the desk.
-func (r *Registry) Roster(current func(tenant string) (*domain.Record, error), second func(*view.Viewer) (*api.User, error)) {
+// Roster provides the shift on duty, which reads held matters, the person who is called after the desk, and the role that a
+// shift lends its staff.
+func (r *Registry) Roster(
+	current func(tenant string) (*domain.Record, error), second func(*view.Viewer) (*api.User, error),
+	lent func(*policy.Account) (domain.Grant, bool, error),
+) {
 	core := r.open()
-	core.Matters.StepHooks.CurrentShift, core.ViewHooks.SecondOnCall = current, second
+	core.Matters.StepHooks.CurrentShift, core.ViewHooks.SecondOnCall, core.ViewHooks.DeskGrant = current, second, lent
 }

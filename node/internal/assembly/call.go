@@ -32,6 +32,9 @@ func (b *Box) Call(ctx context.Context, c policy.Caller, operation string, param
 		return errs.ErrNotFound
 	}
 	r := b.Routes()[at]
+	if !r.ForShift() {
+		c = c.OffShift()
+	}
 	holds := func(role string) bool { return policy.HasRole(c.Grants, role) }
 	byKey := r.Permission == route.Key && params["credential"] != ""                     // The route checks the key of that system.
 	if !byKey && (r.Permission == route.Session || !slices.ContainsFunc(r.Who, holds)) { // a program has no session

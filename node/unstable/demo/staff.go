@@ -87,6 +87,7 @@ func (s *seeder) found() error {
 		if err := assembly.Of(s.box).System.People.KeepPassword(s.ctx, r.ID); err != nil {
 			return err
 		}
+		assembly.Of(s.box).Ledger.NoteAttendance(r.ID)
 		s.people[p.username] = service.Caller{Subject: domain.Subject{User: r.ID, Grants: account.Grants}}
 	}
 	listed := append(admins, staff...)

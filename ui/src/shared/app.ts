@@ -4,9 +4,9 @@
 import { onBeforeUnmount, onMounted, ref, watch } from 'vue'
 import { api, ApiError, sentence } from './api'
 import { lang } from './i18n'
-import { backoff, calls, connected, edition, follow, lost, setServerTime, startClock, stopClock } from './live'
+import { backoff, calls, connected, edition, follow, lost, onShift, setServerTime, startClock, stopClock } from './live'
 import { Delay } from './pending'
-import { beginAnew, belongsTo, followPerson, isOwner } from './person'
+import { beginAnew, belongsTo, followPerson, isOwner, mayKeepPage } from './person'
 import { stale } from './resource'
 import { listenQuietly } from './rest'
 import { useReference } from './stores/reference'
@@ -123,6 +123,15 @@ export function useApp(refresh: () => unknown, opening: () => Promise<unknown> =
   })
   watch(connected, (is) => is && later()) // what changed between the first reading and the first word of the stream
   watch(edition, later)
+  // A shift brings the desk's pages into an open session, and takes them away with all that they have loaded.
+  watch([onShift, connected], async () => {
+    if (onShift.value === undefined || !session.session || onShift.value === session.onShift) return
+    const next = await api.get('/session').catch(() => undefined) // It is asked again when the line is back.
+    if (!next) return
+    if (!mayKeepPage(next)) return beginAnew()
+    session.session = next
+    later()
+  })
   // A stream can outlive a short break that fails a request, and then nothing else asks again.
   watch(() => connected.value && [...stale.values()].some((failed) => !failed.refused), (waits, _, onCleanup) => {
     if (!waits) return

@@ -47,6 +47,8 @@ export const notice = ref<{ zh: string, en: string } | null>(null)
 /** presence is who else has a record open that is open here, as told last. */
 export const presence = shallowRef<{ id: string; others: Present[] } | null>(null)
 
+/** onShift says whether the roster lends this person the desk's role, as the stream told last. */
+export const onShift = ref<boolean>()
 /** edition is the version of catalogue, organisations and people, as the stream told last. */
 export const edition = ref<string>()
 
@@ -102,6 +104,7 @@ export function follow(
       lineBad.value = told.line_bad
       notice.value = told.notice ?? null
       edition.value = told.catalogue
+      onShift.value = told.on_shift
     }
     source.addEventListener('hello', (m) => {
       tell(m)

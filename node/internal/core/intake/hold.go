@@ -107,7 +107,9 @@ func (in Intake) readers(family domain.Family, tenant, text string, author envel
 	}
 	var readers []string
 	if shift != nil {
-		readers = slices.DeleteFunc(slices.Clone(shift.List(domain.FieldAssigned)), func(id string) bool { return !mayRead(id) })
+		readers = slices.DeleteFunc(slices.Clone(shift.List(domain.FieldAssigned)), func(id string) bool {
+			return !mayRead(id) || !keepsSecrets(p, id)
+		})
 	}
 	if len(readers) == 0 && mayRead(author.String()) && slices.ContainsFunc(p.Accounts[author].Grants, func(g domain.Grant) bool {
 		return g.Role == domain.RoleDutyOfficer || g.Role == domain.RolePetitionOfficer || g.Role == domain.RoleCountyOfficer
@@ -120,13 +122,23 @@ func (in Intake) readers(family domain.Family, tenant, text string, author envel
 	if above := p.AboveTenant(tenant); len(readers) == 0 && above != "" {
 		readers = p.ReadersAt(family, above, mayRead)
 	}
-	if late && shift != nil && mayRead(shift.Text("leader")) && !slices.Contains(readers, shift.Text("leader")) {
-		readers = append(readers, shift.Text("leader"))
+	if late && shift != nil {
+		if leader := shift.Text("leader"); mayRead(leader) && keepsSecrets(p, leader) && !slices.Contains(readers, leader) {
+			readers = append(readers, leader)
+		}
 	}
 	if p.Works(author.String()) && !slices.Contains(readers, author.String()) {
 		readers = append(readers[:min(len(readers), policy.MostNamed-1)], author.String())
 	}
 	return readers[:min(len(readers), policy.MostNamed)], nil
+}
+
+// keepsSecrets reports whether somebody's own roles are those of a desk. Being on the roster opens no held text.
+func keepsSecrets(p *policy.Policy, account string) bool {
+	id, err := envelope.ParseRecordID(account)
+	return err == nil && slices.ContainsFunc(p.Accounts[id].Grants, func(g domain.Grant) bool {
+		return slices.Contains(deskRoles, g.Role) || g.Role == domain.RolePetitionOfficer
+	})
 }
 
 // textOf returns what the source sent: the texts of a matter and the notes that the box added.

@@ -221,7 +221,15 @@ func lockReportedFields(def *domain.Definition, r *domain.Record, out *api.Recor
 
 // guardReportedFields refuses such a correction. It would replace the reporter's words with the wording that stood in for them.
 func guardReportedFields(t *matter.Turn, d *matter.Draft, r *domain.Record, wrong *errs.InputError) {
-	if r == nil || d.Step.Effect != domain.Amend || !t.Policy().WithholdsReporter(d.Caller, r) {
+	if r == nil || !t.Policy().WithholdsReporter(d.Caller, r) {
+		return
+	}
+	raises := d.Values.Open[records.FieldUrgency] == records.UrgencyEmergency && !records.IsEmergency(r)
+	if raises && d.Caller.OnShift() && !t.Matters.Lookup.Cries(r) { // The desk's emergency opens the reporter's words.
+		wrong.Add(records.FieldUrgency, "reporter_withheld", "您看不到这件的原文，不能把它定为特急。另外得知有人遇险的，请另登记一件特急",
+			"You cannot read this report, so you cannot make it an emergency. If you know of danger, register an emergency of its own.")
+	}
+	if d.Step.Effect != domain.Amend {
 		return
 	}
 	paths := matter.SortedKeys(d.Values.Open)

@@ -147,7 +147,7 @@ func (b *Ledger) Load() (err error) {
 	}
 	b.Storage.Audit.OnFailure(b.fatal) // Without its audit nobody can sign in, and only a start opens it again.
 	b.Flow.Overlay = NewOverlay(0)
-	if err := errors.Join(b.loadPolicies(), b.loadUndecided()); err != nil {
+	if err := errors.Join(b.loadAttendance(), b.loadPolicies(), b.loadUndecided()); err != nil {
 		return err
 	}
 	if err := b.loadAwaited(); err != nil {
@@ -206,7 +206,8 @@ func (b *Ledger) loadPolicies() error {
 
 // policyBase is what stays the same while the box lives alone, or federated.
 func (b *Ledger) policyBase() *policy.PolicyBase {
-	base := &policy.PolicyBase{Embedded: b.Kinds.Embedded, Origin: b.ID.Origin(), Level: b.levelFor, Newest: b.Level}
+	base := &policy.PolicyBase{Embedded: b.Kinds.Embedded, Origin: b.ID.Origin(), Level: b.levelFor, Newest: b.Level,
+		Attended: b.attended}
 	if b.InCounty() {
 		base.Tenant, base.Guests = b.ID.Organisation(), append(b.ID.Guests(), b.ID.Former()...)
 	}

@@ -45,6 +45,8 @@ type Ledger struct {
 	Local     *store.Local
 
 	KV localdb.DB // the buckets of Local
+
+	attendance attendance
 }
 
 // New prepares a ledger; Load reads what the disk has.

@@ -90,6 +90,9 @@ func (t *Turn) levelTo(op *envelope.Operation, r *domain.Record) uint16 {
 	if known && def.Family == domain.FamilyAccount && t.Box.Level() >= domain.LevelSoleAdmin && concernsSoleAdmin(op, r) {
 		return max(level, domain.LevelSoleAdmin)
 	}
+	if op.Open[domain.InShift] != nil && t.Box.Level() >= domain.LevelShiftDesk {
+		return max(level, domain.LevelShiftDesk)
+	}
 	if r == nil || !known {
 		return level
 	}

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/core/policy"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
@@ -68,16 +69,31 @@ func (b *Lookup) WithholdsFile(p *policy.Policy, c policy.Caller, r *domain.Reco
 }
 
 // EmergencyToAttend returns the open emergency that a report is or was merged into, if the caller is on its team. Otherwise it is nil.
+// For somebody who works the desk through the roster, a cry that still rings is one already.
 func (b *Lookup) EmergencyToAttend(p *policy.Policy, c policy.Caller, r *domain.Record) *domain.Record {
 	id := r.ID
 	if r.Merged() {
 		id = r.Parent
 	}
 	f, err := b.ReadAs(p, c.Subject, id)
-	if err != nil || f.Sight < domain.SightTeam || !records.IsEmergency(f.Record) || !records.IsOpen(f.Def, f.Record) {
+	if err != nil || f.Sight < domain.SightTeam || !records.IsOpen(f.Def, f.Record) {
 		return nil
 	}
-	return f.Record
+	if records.IsEmergency(f.Record) || c.OnShift() && b.Cries(f.Record) {
+		return f.Record
+	}
+	return nil
+}
+
+// Cries reports whether an alarm of danger stands over a matter or one of its duplicates. One that cannot be read opens nothing.
+func (b *Lookup) Cries(r *domain.Record) bool {
+	about := append(records.Duplicates(r), r.ID)
+	for alarm, err := range b.Alarms([]string{r.Custodian}, "", records.RankCry) {
+		if err == nil && slices.ContainsFunc(about, func(id envelope.RecordID) bool { return id.String() == alarm.Text("source") }) {
+			return true
+		}
+	}
+	return false
 }
 
 // LacksPlace reports whether the caller must go to an emergency whose place stands nowhere but in what its reporter sent.
@@ -86,6 +102,9 @@ func (b *Lookup) LacksPlace(p *policy.Policy, c policy.Caller, r *domain.Record)
 	emergency := b.EmergencyToAttend(p, c, r)
 	if emergency == nil || emergency.Has(FieldPlace) {
 		return false
+	}
+	if !records.IsEmergency(emergency) { // It is a cry.
+		return true
 	}
 	for _, e := range slices.Backward(records.StandingSteps(emergency)) {
 		if slices.Contains(e.Changed, records.FieldUrgency) {

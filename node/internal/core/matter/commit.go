@@ -87,6 +87,7 @@ func (t *Turn) StageDraft(d *Draft, key string) (*domain.Record, error) {
 		Open: map[string]any{}, Sealed: d.Fields}
 	maps.Copy(op.Open, d.Values.Open)
 	maps.Copy(op.Open, d.Open)
+	d.Caller.NameShift(op)
 	if d.seen != nil {
 		op.LastA = d.seen
 	}
@@ -150,13 +151,14 @@ func (t *Turn) current(d *Draft, r *domain.Record) error {
 
 // actor picks the grant under which the person may take the step.
 func (t *Turn) actor(d *Draft, r *domain.Record) (envelope.Actor, bool) {
+	c := d.Caller.ForStep(d.Def, d.Step)
 	if d.Step.Effect == domain.Create {
-		a := t.Policy().Creator(d.Caller, d.Step)
+		a := t.Policy().Creator(c, d.Step)
 		return a, a.Role != ""
 	}
-	for _, g := range d.Caller.Grants {
-		a := envelope.Actor{User: d.Caller.User, Organisation: g.Organisation, Role: g.Role}
-		if r != nil && t.Policy().Granted(a) && t.Policy().MayStep(a, d.Def, d.Step, r) {
+	for _, g := range c.Grants {
+		a := c.Actor(g)
+		if r != nil && t.Policy().ActsUnder(c, g) && t.Policy().MayStep(a, d.Def, d.Step, r) {
 			return a, true
 		}
 	}

@@ -160,9 +160,9 @@ func (b *Matters) CanMerge(p *policy.Policy, c policy.Caller, child *domain.Reco
 }
 
 // CanUndo reports whether the guards would let somebody take back their last step.
-func (b *Matters) CanUndo(p *policy.Policy, by envelope.Actor, r *domain.Record) bool {
+func (b *Matters) CanUndo(p *policy.Policy, c policy.Caller, by envelope.Actor, r *domain.Record) bool {
 	t := &Turn{b.Ledger.ReadOnlyTurnUnder(p), b}
-	after, folds := b.previewUndo(p, by, r)
+	after, folds := b.previewUndo(p, c, by, r)
 	return folds && t.guardResult(by, r, after, p.Staffed) == nil
 }
 

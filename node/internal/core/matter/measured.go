@@ -25,9 +25,25 @@ func IsMeasured(p *policy.Policy, c policy.Caller, def *domain.Definition) bool 
 		!slices.ContainsFunc(c.Grants, func(g domain.Grant) bool { return !slices.Contains(unitRoles, g.Role) })
 }
 
+// OnOwnWork returns the caller without the role that a shift lends them, if their own unit has or had the matter.
+func OnOwnWork(p *policy.Policy, c policy.Caller, r *domain.Record) policy.Caller {
+	if r == nil || !c.OnShift() {
+		return c
+	}
+	own := c.OffShift()
+	if slices.ContainsFunc(own.Grants, func(g domain.Grant) bool {
+		return g.Organisation != r.Custodian && slices.ContainsFunc(r.Steps, func(e domain.Entry) bool {
+			return domain.Within(p, e.Target, g.Organisation) || domain.Within(p, e.Actor.Organisation, g.Organisation)
+		})
+	}) {
+		return own
+	}
+	return c
+}
+
 // LockedFields returns the fields that the caller may not correct. The urgency is not among them, because a unit may raise it.
 func LockedFields(p *policy.Policy, c policy.Caller, def *domain.Definition, r *domain.Record) (keys []string) {
-	if !IsMeasured(p, c, def) {
+	if c = OnOwnWork(p, c, r); !IsMeasured(p, c, def) {
 		return nil
 	}
 	if def.Family != domain.FamilyMediation { // A mediator records source and satisfaction in the papers of the dossier.
@@ -61,7 +77,7 @@ func sentByDesk(r *domain.Record) bool {
 func judgesOwnWork(p *policy.Policy, c policy.Caller, def *domain.Definition, step *domain.Step, r *domain.Record) bool {
 	drops := step.ID == "reject" || step.ID == "file_only" || step.ID == "withdraw"
 	judges := step.Effect == domain.Rate || step.ID == "verify" || step.ID == "reopen"
-	if def.ID != records.KindEvent || !drops && !judges || !IsMeasured(p, c, def) {
+	if c = OnOwnWork(p, c, r); def.ID != records.KindEvent || !drops && !judges || !IsMeasured(p, c, def) {
 		return false
 	}
 	if drops {
@@ -80,7 +96,7 @@ func judgesOwnWork(p *policy.Policy, c policy.Caller, def *domain.Definition, st
 
 // guardMeasured refuses a step by which a unit would move its own deadline or improve its own figures. r is nil for a new matter.
 func guardMeasured(p *policy.Policy, d *Draft, r *domain.Record) error {
-	if !IsMeasured(p, d.Caller, d.Def) {
+	if !IsMeasured(p, OnOwnWork(p, d.Caller, r), d.Def) {
 		return nil
 	}
 	const code = "measured_by"

@@ -38,8 +38,8 @@ func ordersAnothersWork(step *domain.Step, r *domain.Record) bool {
 	return step.ID == "order_own" && r.Holder != r.Custodian
 }
 
-// keepDeskOnTeam names the duty officers on a restricted matter that goes to a unit without accounts. They would lose sight of it
-// otherwise, and nobody could record the unit's result. They leave the team when the matter goes on to a unit with accounts.
+// keepDeskOnTeam names the duty officers on a restricted matter that goes to a unit where nobody attends. They would lose sight
+// of it otherwise, and nobody could record the unit's result. They leave the team when the matter goes on to another kind of unit.
 func (t *Turn) keepDeskOnTeam(d *Draft, r *domain.Record, op *envelope.Operation) {
 	field, hasTeam := d.Def.FieldAt(domain.FieldAssigned)
 	if _, recordsForUnits := d.Def.Step(records.StepTakeBack); r == nil || !recordsForUnits || !hasTeam || d.Step.Holder != domain.HolderTo ||

@@ -10,13 +10,11 @@ import (
 )
 
 // A matter goes to people, not to names on a list. What nobody at an office could
-// open is not sent there; where nobody has an account yet it may go, and whoever
+// open is not sent there; where nobody attends it may go, and whoever
 // sends it is told to telephone.
 
 // staffTest is Policy.Staffed, or the same over an index where many offices are tried.
 type staffTest func(family domain.Family, target string, pass func(domain.Subject) bool) bool
-
-func anybodyAt(domain.Subject) bool { return true }
 
 // guardReach refuses to send a matter to people none of whom could read it, or
 // go on with it.
@@ -31,7 +29,8 @@ func (t *Turn) guardReach(by envelope.Actor, before, after *domain.Record, staff
 	var wrong errs.InputError
 	for _, a := range records.Addressees(after) {
 		able := func(s domain.Subject) bool { return p.GoesOn(s, def, after, a.Next) }
-		if slices.Contains(had, a) || staffed(def.Family, a.Target, able) || !staffed(def.Family, a.Target, anybodyAt) {
+		there := func(s domain.Subject) bool { return p.Attends(s.User) || s.User.String() == a.Target }
+		if slices.Contains(had, a) || staffed(def.Family, a.Target, able) || !staffed(def.Family, a.Target, there) {
 			continue
 		}
 		name := t.Matters.Lookup.TargetName(p, a.Target)

@@ -67,6 +67,9 @@ func (b *Matters) TrialOperation(p *policy.Policy, d *Draft, actor envelope.Acto
 		op.Sealed = append(op.Sealed, envelope.SealedField{Path: text.Path})
 	}
 	envelope.SortSealed(op.Sealed)
+	if d.Caller.NameShift(op); op.Open[domain.InShift] != nil {
+		op.Level = domain.LevelShiftDesk
+	}
 	return op
 }
 

@@ -35,7 +35,7 @@ func (b *Matters) Undoable(
 		}) {
 			return nil, envelope.Actor{}, 0 // undo means what one did last, and a note stays
 		}
-		if ok && p.Granted(as) && now < last.At+UndoWithin.Milliseconds() && b.readsToUndo(p, c, as, def, r) {
+		if ok && p.ActsUnder(c, g) && now < last.At+UndoWithin.Milliseconds() && b.readsToUndo(p, c, as, def, r) {
 			return last, as, last.At + UndoWithin.Milliseconds()
 		}
 	}
@@ -47,15 +47,16 @@ func (b *Matters) readsToUndo(p *policy.Policy, c policy.Caller, as envelope.Act
 	if policy.Reads(p, c.Subject, def, r) {
 		return true
 	}
-	before, folds := b.previewUndo(p, as, r)
+	before, folds := b.previewUndo(p, c, as, r)
 	inherited := domain.ProtectionOf(r)
 	return folds && policy.Reads(p, c.Subject, def, before.Protected(&inherited))
 }
 
 // previewUndo returns a record as taking back its last step would leave it.
-func (b *Matters) previewUndo(p *policy.Policy, by envelope.Actor, r *domain.Record) (after *domain.Record, folds bool) {
+func (b *Matters) previewUndo(p *policy.Policy, c policy.Caller, by envelope.Actor, r *domain.Record) (after *domain.Record, folds bool) {
 	t := &Turn{b.Ledger.ReadOnlyTurnUnder(p), b}
-	return t.preview(r, b.TrialOperation(p, &Draft{Ref: r.Definition, Step: &domain.Step{ID: domain.StepUndo}, Record: r.ID}, by))
+	undo := &Draft{Caller: c, Ref: r.Definition, Step: &domain.Step{ID: domain.StepUndo}, Record: r.ID}
+	return t.preview(r, b.TrialOperation(p, undo, by))
 }
 
 // Undo takes back the caller's own step, the newest on the record, of which
@@ -84,10 +85,9 @@ func (b *Matters) Undo(ctx context.Context, c policy.Caller, id envelope.RecordI
 		if until == 0 {
 			return &errs.Refusal{Verdict: envelope.Verdict{Code: envelope.Invalid, Reason: domain.ReasonNothing}, Record: r}
 		}
-		_, err = t.Stage(
-			&envelope.Operation{Record: id, Class: envelope.ClassA, Step: domain.StepUndo, Definition: r.Definition, Actor: as},
-			nil,
-		)
+		op := &envelope.Operation{Record: id, Class: envelope.ClassA, Step: domain.StepUndo, Definition: r.Definition, Actor: as}
+		c.NameShift(op)
+		_, err = t.Stage(op, nil)
 		return err
 	})
 }

@@ -8,7 +8,7 @@ import (
 )
 
 // CommitteeFor returns the mediation committee that gets a new case, or "" if the tenant has none. That is the village's own if a
-// mediator of it can sign in, and otherwise the township's.
+// mediator of it attends, and otherwise the township's.
 func (p *Policy) CommitteeFor(tenant, village string) string {
 	under := func(parent string) []string {
 		return slices.DeleteFunc(p.childrenByCode(parent), func(code string) bool {
@@ -30,7 +30,7 @@ func (p *Policy) CommitteeFor(tenant, village string) string {
 	return candidates[0]
 }
 
-// Receiver returns who gets a new matter that is meant for an organisation: the tenant, if nobody there can sign in.
+// Receiver returns who gets a new matter that is meant for an organisation: the tenant, if nobody there attends.
 func (p *Policy) Receiver(tenant, organisation string) string {
 	organisation = cmp.Or(Successor(p, organisation), organisation)
 	if organisation == "" || IsClosed(p, organisation) || p.TenantOf(organisation) != tenant || !p.Peopled(organisation) {

@@ -361,6 +361,9 @@ func (m *Membership) SeenBy(origin envelope.Hash) *Membership {
 func (p *Policy) Federate(m *Membership) {
 	p.Members = m
 	p.placeAll()
+	for kind := range p.Current {
+		p.electKind(kind)
+	}
 }
 
 // speaksFor reports whether a box may write in the name of the operation's

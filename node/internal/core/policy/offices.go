@@ -254,11 +254,11 @@ func (p *Policy) Runs(c Caller, tenant string) bool {
 	})
 }
 
-// Peopled: somebody who works for the unit, or below it, can sign in.
+// Peopled: somebody who works for the unit, or below it, attends.
 func (p *Policy) Peopled(org string) bool {
 	works := func(g domain.Grant) bool { return !p.Liaises(g) && domain.ActsFor(p, Caller{}.Actor(g), org) }
 	for _, acc := range p.Accounts {
-		if acc.Active() && slices.ContainsFunc(acc.Grants, works) {
+		if slices.ContainsFunc(acc.Grants, works) && p.Attends(acc.ID) {
 			return true
 		}
 	}

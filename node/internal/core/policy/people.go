@@ -200,8 +200,8 @@ func (c Caller) Actors() []envelope.Actor {
 // MayTake reports whether any of the caller's grants has the step now. The
 // writer decides again, at the place where the step comes to stand.
 func MayTake(p *Policy, c Caller, def *domain.Definition, step *domain.Step, r *domain.Record) bool {
-	return slices.ContainsFunc(c.Grants, func(g domain.Grant) bool {
-		return p.MayStep(c.Actor(g), def, step, r)
+	return slices.ContainsFunc(c.ForStep(def, step).Grants, func(g domain.Grant) bool {
+		return !p.AwaitsLevel(g) && p.MayStep(c.Actor(g), def, step, r)
 	}) && ReadsEnough(p, c.Subject, def, step, r)
 }
 
@@ -238,15 +238,15 @@ func IsMachine(s domain.Subject) bool {
 		(s.Grants[0].Role == domain.RoleBox || s.Grants[0].Role == domain.RoleTechnician)
 }
 
-// Creator is who reports a new record, zero where none of the grants may.
+// Creator is who reports a new record, zero where none of the grants may. On a shift it is the desk, not their own unit.
 func (p *Policy) Creator(c Caller, step *domain.Step) envelope.Actor {
+	var by envelope.Actor
 	for _, g := range c.Grants {
-		a := envelope.Actor{User: c.User, Organisation: g.Organisation, Role: g.Role}
-		if p.Granted(a) && slices.Contains(step.Roles, g.Role) {
-			return a
+		if (by.Role == "" || isLent(g)) && p.ActsUnder(c, g) && slices.Contains(step.Roles, g.Role) {
+			by = c.Actor(g)
 		}
 	}
-	return envelope.Actor{}
+	return by
 }
 
 // Abbr gives the short name that numbers carry.

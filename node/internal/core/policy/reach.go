@@ -20,12 +20,15 @@ func FromAbove(p *Policy, own string, r *domain.Record) (entries []domain.Entry)
 	return entries
 }
 
+// handles is false for the grant of an administrator, and for that of a village's liaison leader.
+func (p *Policy) handles(g domain.Grant) bool { return !domain.IsAdmin(g.Role) && !p.Liaises(g) }
+
 // Staffed reports whether somebody who does casework for an office, or the one
 // person meant, passes.
 func (p *Policy) Staffed(family domain.Family, target string, pass func(domain.Subject) bool) bool {
 	for id, acc := range p.Accounts {
 		works := func(g domain.Grant) bool {
-			return !domain.IsAdmin(g.Role) &&
+			return p.handles(g) &&
 				domain.Told(p, envelope.Actor{User: id, Organisation: g.Organisation, Role: g.Role}, family, target)
 		}
 		if acc.Active() && acc.Username != records.BreakGlassUser && slices.ContainsFunc(acc.Grants, works) &&
@@ -54,16 +57,16 @@ func (p *Policy) Apart(org, custodian string) bool {
 	return tenant != custodian && !seat.IsZero() && seat != p.Seat(custodian).Origin
 }
 
-// Occupied are the offices at which somebody does casework; of a notice also the
-// areas in which somebody does.
+// Occupied are the offices at which a caseworker attends; of a notice also the
+// areas in which one does.
 func (p *Policy) Occupied(family domain.Family) map[string]bool {
 	out := map[string]bool{}
 	for id, acc := range p.Accounts {
-		if !acc.Active() || acc.Username == records.BreakGlassUser {
+		if !p.Attends(id) {
 			continue
 		}
 		for _, g := range acc.Grants {
-			if domain.IsAdmin(g.Role) {
+			if !p.handles(g) {
 				continue
 			}
 			org, a := g.Organisation, envelope.Actor{User: id, Organisation: g.Organisation, Role: g.Role}
@@ -92,7 +95,9 @@ func (p *Policy) Staff() map[string][]domain.Subject {
 			if domain.IsAdmin(g.Role) {
 				continue
 			}
-			targets = append(targets, id.String(), g.Organisation)
+			if targets = append(targets, id.String()); p.handles(g) {
+				targets = append(targets, g.Organisation)
+			}
 			if tenant := p.TenantOf(g.Organisation); domain.IsOffice(p, Caller{}.Actor(g), tenant) {
 				targets = append(targets, tenant)
 			}

@@ -18,9 +18,9 @@ func keepsReporters(role, kind string) bool {
 		role == domain.RoleJusticeOfficer && (kind == records.KindMediation || kind == "legal_aid")
 }
 
-// KeepsReporter reports whether the caller belongs to the desk that may release a matter's reporter.
+// KeepsReporter reports whether the caller belongs to the desk that may release a matter's reporter. A shift does not make them.
 func KeepsReporter(c Caller, r *domain.Record) bool {
-	return slices.ContainsFunc(c.Grants, func(g domain.Grant) bool { return keepsReporters(g.Role, r.Definition.ID) })
+	return slices.ContainsFunc(c.OffShift().Grants, func(g domain.Grant) bool { return keepsReporters(g.Role, r.Definition.ID) })
 }
 
 // ActsAsKeeper reports whether a step on a matter was taken in a role of that desk.
@@ -30,6 +30,7 @@ func ActsAsKeeper(a envelope.Actor, r *domain.Record) bool {
 
 // AsKeeper returns the caller with only the roles of that desk. A release and a wording count by the role in which they were written.
 func AsKeeper(c Caller, r *domain.Record) Caller {
+	c = c.OffShift()
 	c.Grants = slices.DeleteFunc(slices.Clone(c.Grants), func(g domain.Grant) bool { return !keepsReporters(g.Role, r.Definition.ID) })
 	return c
 }
@@ -56,7 +57,7 @@ func (p *Policy) WithholdsReporter(c Caller, r *domain.Record) bool {
 	if known && records.Mediates(def, r) && domain.SightOf(p, c.Subject, def, r) == domain.SightTeam {
 		return false
 	}
-	return !p.IsAmong(c, ReleasedTo(r))
+	return !p.IsAmong(c.OffShift(), ReleasedTo(r))
 }
 
 // IsAmong reports whether the caller is one of some accounts, or works within one of some offices.

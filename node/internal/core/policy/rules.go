@@ -81,6 +81,7 @@ type Policy struct {
 	guests      map[string]envelope.RecordID // people of tenants for which the box stands in, as name@tenant
 	Definitions map[envelope.DefinitionRef]*domain.Definition
 	Current     map[string]envelope.DefinitionRef
+	adoptedBy   map[envelope.DefinitionRef]string
 	Years       map[int]clock.Year
 	yearsBy     map[int]string // whose record brought the year
 	Calendar    *clock.Calendar
@@ -99,6 +100,7 @@ type PolicyBase struct {
 	Tenant   string                          // whose box this is; "" as long as it knows one tenant only
 	Guests   []string                        // tenants for which it stands in, or did
 	Level    func(*domain.Definition) uint16 // of an operation on a record of the kind
+	Attended func(envelope.RecordID) bool    // whether somebody has used this box lately
 	Newest   func() uint16                   // in force
 }
 
@@ -112,7 +114,7 @@ func NewPolicy(base *PolicyBase) *Policy {
 		ByCode: map[string]*Organisation{}, rivals: map[string][]*Organisation{}, children: map[string][]string{},
 		Accounts: map[envelope.RecordID]*Account{}, Usernames: map[string]envelope.RecordID{}, guests: map[string]envelope.RecordID{},
 		Definitions: map[envelope.DefinitionRef]*domain.Definition{}, Current: map[string]envelope.DefinitionRef{},
-		jobs: map[string]string{}, held: map[envelope.RecordID]*domain.Record{},
+		jobs: map[string]string{}, held: map[envelope.RecordID]*domain.Record{}, adoptedBy: map[envelope.DefinitionRef]string{},
 		Years: map[int]clock.Year{}, yearsBy: map[int]string{}, Box: base,
 	}
 	p.joinYears()
@@ -127,7 +129,7 @@ func (p *Policy) Clone() *Policy {
 	c.Accounts = maps.Clone(p.Accounts)
 	c.Usernames, c.guests = maps.Clone(p.Usernames), maps.Clone(p.guests)
 	c.Definitions = maps.Clone(p.Definitions)
-	c.Current = maps.Clone(p.Current)
+	c.Current, c.adoptedBy = maps.Clone(p.Current), maps.Clone(p.adoptedBy)
 	c.Years = maps.Clone(p.Years)
 	c.yearsBy = maps.Clone(p.yearsBy)
 	c.jobs = maps.Clone(p.jobs)
@@ -227,7 +229,7 @@ func (p *Policy) mayAct(op *envelope.Operation) bool {
 	if p.Members.Alone(op) {
 		return true
 	}
-	return p.Granted(op.Actor) || p.Unaware(op)
+	return p.Granted(op.Actor) || p.Unaware(op) || p.actsOnShift(op)
 }
 
 // Unaware: the account was disabled elsewhere, not for cause, in a part of the
@@ -502,9 +504,8 @@ func (p *Policy) absorbDefinition(r *domain.Record) error {
 		return misread
 	}
 	p.Definitions[ref] = def
-	if cur, ok := p.Current[def.ID]; !ok || cur.Version <= ref.Version {
-		p.Current[def.ID] = ref
-	}
+	p.adoptedBy[ref] = r.Custodian
+	p.electKind(def.ID)
 	return nil
 }
 

@@ -3,9 +3,36 @@ package policy
 import (
 	"slices"
 
+	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
 )
+
+// Attends reports whether somebody can be expected to see what is sent to them: they have signed in within thirty days.
+// A unit in which nobody attends is handled by telephone. Of people who sign in at another box, this one knows only that they can.
+func (p *Policy) Attends(user envelope.RecordID) bool {
+	acc := p.Accounts[user]
+	return acc != nil && acc.Active() && acc.Username != records.BreakGlassUser && (!p.SignsInHere(acc) || p.Box.Attended(user))
+}
+
+// Attendance is Staff without those who do not attend.
+type Attendance map[string][]domain.Subject
+
+// Attendance returns who attends now. Unlike the policy, that changes with time and with sign-ins.
+func (p *Policy) Attendance() Attendance {
+	staff := p.Staff()
+	for target, people := range staff {
+		if staff[target] = slices.DeleteFunc(people, func(s domain.Subject) bool { return !p.Attends(s.User) }); len(staff[target]) == 0 {
+			delete(staff, target)
+		}
+	}
+	return staff
+}
+
+// ByTelephone reports whether nobody attends at a unit, or at the successor of a closed one.
+func (a Attendance) ByTelephone(p *Policy, unit string) bool {
+	return len(a[WorkingUnit(p, unit)]) == 0
+}
 
 // Telephone says what the desk's calls have told the unit that holds a matter.
 type Telephone struct {

@@ -2,6 +2,7 @@ package route
 
 import (
 	"slices"
+	"strings"
 
 	"github.com/fengqiao/fengqiao/node/domain"
 )
@@ -86,4 +87,18 @@ var (
 // not listed here it does not.
 func ForGuests(p Permission, id string) bool {
 	return slices.Contains(guestRoutes, id) || slices.Contains(guestPermissions, p) && !slices.Contains(hostRoutes, id)
+}
+
+// Somebody on the roster works the desk, but does not keep its books: imports, the portal's and the hotline's files and the
+// like show reporters as they came, or decide who has which rights.
+var (
+	shiftPermissions = []Permission{Session, "matters", "alarms", "desk", "calls", "watch", "wall", "scenes", "health", "reports",
+		"figures", "analysis", "rounds", "registers"}
+	staffPaths = []string{"/systems/", "/sends/", "/county/", "/decisions/", "/data-requests/"}
+)
+
+// ForShift reports whether the role that a shift lends counts on a route. On one that is not listed here it does not.
+func (r Route) ForShift() bool {
+	return slices.Contains(shiftPermissions, r.Permission) &&
+		!slices.ContainsFunc(staffPaths, func(prefix string) bool { return strings.HasPrefix(r.Path, prefix) })
 }

@@ -44,7 +44,11 @@ func (v *Viewer) Alarm(r *domain.Record) (api.Alarm, error) {
 			a.Again, a.AcknowledgedAt, a.AcknowledgedBy = a.AcknowledgedBy, 0, ""
 		}
 	}
-	return a, v.nameMatter(&a, r.Text("source"), r.Text("target"))
+	if err := v.nameMatter(&a, r.Text("source"), r.Text("target")); err != nil {
+		return a, err
+	}
+	err = v.placeCry(&a, r)
+	return a, err
 }
 
 // AlarmTitle says why an alarm rings. What a tenant above asked goes by one code,

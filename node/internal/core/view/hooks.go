@@ -18,15 +18,17 @@ type Hooks struct {
 	Catalogue    []func(*api.Catalogue) error
 	Kinds        map[string]KindRules
 	SecondOnCall func(*Viewer) (*api.User, error)
-	Inbox        []InboxSource
-	Revivable    []Revivable
-	Receivers    []func(tenant string) ([]Receiver, error)
-	Slots        map[any]any // by *app.Slot; the core calls none of them
-	UnreadFiles  func(policy.Caller) (waiting, unread int, err error)
-	Searchable   func(*domain.Definition) bool
-	WordsOf      func(text string) []string                  // splits a text as the search index does; nil without one
-	Gauges       func(tenant string) ([]api.WallMark, error) // the latest readings of water and rain sensors
-	Archive      ArchiveHooks
+	// DeskGrant returns the role that the roster lends somebody now.
+	DeskGrant   func(*policy.Account) (g domain.Grant, onShift bool, err error)
+	Inbox       []InboxSource
+	Revivable   []Revivable
+	Receivers   []func(tenant string) ([]Receiver, error)
+	Slots       map[any]any // by *app.Slot; the core calls none of them
+	UnreadFiles func(policy.Caller) (waiting, unread int, err error)
+	Searchable  func(*domain.Definition) bool
+	WordsOf     func(text string) []string                  // splits a text as the search index does; nil without one
+	Gauges      func(tenant string) ([]api.WallMark, error) // the latest readings of water and rain sensors
+	Archive     ArchiveHooks
 }
 
 // KindRules say where the views treat one record type, or one kind of event, differently from the rest. A zero field keeps the default.

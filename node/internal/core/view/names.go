@@ -22,6 +22,8 @@ func (v *Viewer) Grants(in []domain.Grant) []api.Grant {
 			RoleTitle:        v.Label("role", g.Role),
 			Organisation:     g.Organisation,
 			OrganisationName: v.Policy.Name(g.Organisation),
+			Shift:            g.Shift,
+			ReadOnly:         v.Policy.AwaitsLevel(g),
 		}
 	}
 	return out
@@ -72,8 +74,7 @@ func (v *Viewer) nameOf(r *domain.Record) string {
 	return v.Heading(def, r)
 }
 
-// unreached names those to whom an open matter went and where nobody can see it
-// here yet, with the telephone.
+// unreached names those to whom an open matter went and where nobody attends, with the telephone.
 func (v *Viewer) unreached(f lookup.Found) (out []api.Unreached) {
 	sent := records.Addressees(f.Record)
 	if len(sent) == 0 || !records.IsOpen(f.Def, f.Record) || domain.IsResponse(f.Def) && !v.Policy.Runs(v.Caller, f.Record.Custodian) {
@@ -86,15 +87,19 @@ func (v *Viewer) unreached(f lookup.Found) (out []api.Unreached) {
 			continue
 		}
 		u := api.Unreached{ID: a.Target, Name: org.Name}
-		if r, err := v.Box.Ledger.Record(org.Record); err == nil {
-			u.Phone = r.Text("phone")
+		whom := ""
+		if u.Phone = v.Box.UnitPhone(v.Policy, a.Target); u.Phone == "" && v.Policy.Runs(v.Caller, f.Record.Custodian) {
+			if people := v.Contacts(a.Target); len(people) > 0 {
+				whom, u.Phone = people[0].Name+" ", people[0].Phone
+			}
 		}
-		u.Text = v.Say(org.Name+"还没有人能在系统里看到，请打电话："+u.Phone, "Nobody at "+org.Name+" can see this here yet. Please call: "+u.Phone)
+		why := v.Say(org.Name+"还没有人能在系统里看到", "Nobody at "+org.Name+" can see this here yet")
+		if v.Policy.Staffed(f.Def.Family, a.Target, func(domain.Subject) bool { return true }) {
+			why = v.Say(org.Name+"近 30 天没有人登录", "Nobody at "+org.Name+" has signed in for 30 days")
+		}
+		u.Text = why + v.Say("，请打电话：", ". Please call: ") + whom + u.Phone
 		if u.Phone == "" {
-			u.Text = v.Say(
-				org.Name+"还没有人能在系统里看到，也没有登记电话，请另行通知",
-				"Nobody at "+org.Name+" can see this here yet, and no telephone is known. Please tell them another way.",
-			)
+			u.Text = why + v.Say("，也没有登记电话，请另行通知", ", and no telephone is known. Please tell them another way.")
 		}
 		if a.Target == f.Record.Holder && policy.Telephoned(v.Policy, f.Def, f.Record).Told {
 			u.Text = v.Say(org.Name+"靠电话联系，已通知。", org.Name+" works by telephone and was told. ") + u.Phone

@@ -477,7 +477,8 @@ func (v *Viewer) Page(f lookup.Found) (out api.Record, err error) {
 	}
 	out.Presence = v.Box.others(r.ID, v.Caller.User)
 	out.Next = v.next(def, r)
-	if last, by, until := v.Box.Matters.Undoable(v.Policy, v.Caller, def, r); until > 0 && v.Box.Matters.CanUndo(v.Policy, by, r) {
+	if last, by, until := v.Box.Matters.Undoable(v.Policy, v.Caller, def, r); until > 0 &&
+		v.Box.Matters.CanUndo(v.Policy, v.Caller, by, r) {
 		out.Undo = &api.Undoable{Title: v.StepTitle(def, last.Step), Until: until}
 	}
 	if out.Erasing, err = v.erasing(f, lookup.ConsentOn(v.Policy, def, r)); err != nil {
@@ -694,7 +695,7 @@ func (v *Viewer) StateTitle(def *domain.Definition, id string) string {
 }
 
 // unsaid inputs are the entry's time, or for boxes alone.
-var unsaid = []string{domain.InStart, domain.InImport, domain.InClocks, domain.InEntries}
+var unsaid = []string{domain.InStart, domain.InImport, domain.InClocks, domain.InEntries, domain.InShift}
 
 // Inputs says what a step was given beside its note, in words.
 func (v *Viewer) Inputs(def *domain.Definition, step *domain.Step, e domain.Entry) map[string]api.Value {

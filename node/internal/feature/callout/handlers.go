@@ -54,7 +54,7 @@ func (b *Callouts) handlerPhones(f lookup.Found) map[string]string {
 			break
 		}
 	}
-	if (len(phones) == 0 || len(staff[r.Holder]) == 0) && !domain.Accuses(f.Def, r) {
+	if (len(phones) == 0 || !p.Peopled(r.Holder)) && !domain.Accuses(f.Def, r) {
 		add(r.Holder, b.app.Directory.UnitPhone(p, r.Holder))
 	}
 	return phones

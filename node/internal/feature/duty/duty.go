@@ -45,6 +45,8 @@ func (b *Duty) register(reg *app.Registry) {
 	reg.StepHook(app.StepHook{Companions: b.comeOn})
 	reg.RecordSection(annotateCalls)
 	reg.RecordSection(countHanded)
+	reg.RecordSection(offerClosing)
+	reg.StepHook(app.StepHook{Take: b.resolveAndClose, Rewrite: leaveUnchecked})
 	b.joinInbox(reg)
 	reg.Routes(b.routes()...)
 }

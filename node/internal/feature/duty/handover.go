@@ -49,7 +49,7 @@ func (v *viewer) unfinished(ctx context.Context, shift *domain.Record) (u unfini
 	log := all(view.Query{Town: shift.Custodian, Kinds: []string{records.KindDutyLog}, Open: true})
 
 	var restricted, pressing, waiting []lookup.Found
-	staff := v.view.Policy.Staff()
+	staff := v.view.Policy.Attendance()
 	for _, f := range open {
 		switch r := f.Record; {
 		case domain.Restricted(f.Def, r):
@@ -75,8 +75,8 @@ func (v *viewer) unfinished(ctx context.Context, shift *domain.Record) (u unfini
 	return u, err
 }
 
-// waitsForDesk reports whether a matter is the centre's to move on, or lies with a unit in which nobody has an account.
-func (v *viewer) waitsForDesk(f lookup.Found, staff map[string][]domain.Subject) bool {
+// waitsForDesk reports whether a matter is the centre's to move on, or lies with a unit that is handled by telephone.
+func (v *viewer) waitsForDesk(f lookup.Found, staff policy.Attendance) bool {
 	r := f.Record
 	if state, ok := f.Def.State(r.State); !ok || state.Tone != "active" || r.Suspended {
 		return false
@@ -87,7 +87,7 @@ func (v *viewer) waitsForDesk(f lookup.Found, staff map[string][]domain.Subject)
 	if len(r.List(domain.FieldAssigned)) > 0 {
 		return false
 	}
-	return records.Turn(r) == r.Custodian || len(staff[policy.WorkingUnit(v.view.Policy, r.Holder)]) == 0
+	return records.Turn(r) == r.Custodian || staff.ByTelephone(v.view.Policy, r.Holder)
 }
 
 // arrived reports whether a record was made after the outgoing officer had signed.

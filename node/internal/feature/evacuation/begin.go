@@ -99,10 +99,11 @@ func evacuating(running map[envelope.RecordID]*domain.Record, zone envelope.Reco
 // tellStations copies a response to the emergency stations that cannot open it, since not every plan gives them a task.
 func (f evacuations) tellStations(c *route.Call, response *domain.Record) error {
 	p, by := f.app.Node.Policy(), c.Caller
+	staff := p.Staff()
 	untold := slices.DeleteFunc(emergencyStations(p, response.Custodian), func(code string) bool {
 		officer := domain.Subject{Grants: []domain.Grant{{Role: domain.RoleStationOfficer, Organisation: code}}}
 		_, _, err := f.app.Records.Visible(p, officer, response.ID)
-		return err == nil || !p.Peopled(code)
+		return err == nil || len(staff[code]) == 0 // People who seldom sign in will do so now.
 	})
 	if len(untold) == 0 {
 		return nil

@@ -16,7 +16,7 @@ import (
 )
 
 // A matter is normally a row for whoever has its next step (turn.go). A stray is one for which that rule finds nobody:
-// no step leads ahead, its unit has no staff, or its handler has left or is away. It goes to the nearest people who can act on it.
+// no step leads ahead, nobody at its unit attends, or its handler has left or is away. It goes to the nearest people who can act on it.
 
 // mostJudged bounds the memory of strays.
 const mostJudged = 50_000
@@ -24,7 +24,7 @@ const mostJudged = 50_000
 // strays finds who looks after stray matters under one policy. All readers share its results.
 type strays struct {
 	policy *policy.Policy
-	staff  map[string][]domain.Subject
+	staff  policy.Attendance
 	// standIns are those of the people who are away.
 	standIns map[string]string
 
@@ -41,11 +41,20 @@ type judgement struct {
 
 func (b *service) straysUnder(p *policy.Policy, standIns map[string]string) *strays {
 	s := b.strays.Load()
-	if s == nil || s.policy != p || !maps.Equal(s.standIns, standIns) {
-		s = &strays{policy: p, staff: p.Staff(), standIns: standIns, judged: map[envelope.RecordID]judgement{}}
+	if s == nil || s.policy != p || !maps.Equal(s.standIns, standIns) || s.attendanceChanged() {
+		s = &strays{policy: p, staff: p.Attendance(), standIns: standIns, judged: map[envelope.RecordID]judgement{}}
 		b.strays.Store(s)
 	}
 	return s
+}
+
+func (s *strays) attendanceChanged() bool {
+	for id, a := range s.policy.Accounts {
+		if domain.DoesCasework(a.Grants) && s.policy.Attends(id) != (len(s.staff[id.String()]) > 0) {
+			return true
+		}
+	}
+	return false
 }
 
 // deskIsEmpty reports whether every duty officer of a tenant has left or is away. The emergency account is not staff.

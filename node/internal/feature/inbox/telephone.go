@@ -9,7 +9,7 @@ import (
 )
 
 // byTelephone reports whether the reader's desk must record what the holder of a matter does, and whether the holder has been told.
-// That is so for a unit without accounts, and for one that the desk has telephoned or acted for, until it takes a step itself.
+// That is so for a unit where nobody attends, and for one that the desk has telephoned or acted for, until it takes a step itself.
 func (m *reader) byTelephone(r *domain.Record) (works, told bool) {
 	if !m.desk || r.Custodian != m.tenant || r.Holder == r.Custodian || r.Suspended || r.Offer != nil {
 		return false, false
@@ -19,7 +19,7 @@ func (m *reader) byTelephone(r *domain.Record) (works, told bool) {
 		return false, false
 	}
 	called := policy.Telephoned(m.view.Policy, def, r)
-	return called.Used || len(m.strays.staff[policy.WorkingUnit(m.view.Policy, r.Holder)]) == 0, called.Told
+	return called.Used || m.strays.staff.ByTelephone(m.view.Policy, r.Holder), called.Told
 }
 
 // forUnit returns the button of the first of some steps that the reader may take for the holder.

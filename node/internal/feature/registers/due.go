@@ -80,7 +80,7 @@ func (k *keepers) hasStaff(org string) bool {
 		return there
 	}
 	for _, acc := range k.p.Accounts {
-		if acc.Active() && k.worksAt(policy.Caller{Subject: domain.Subject{Grants: acc.Grants}}, org) {
+		if k.p.Attends(acc.ID) && k.worksAt(policy.Caller{Subject: domain.Subject{Grants: acc.Grants}}, org) {
 			there = true
 			break
 		}

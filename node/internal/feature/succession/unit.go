@@ -159,9 +159,9 @@ func (s *service) unitWarnings(v *view.Viewer, to string, all []parcel) (warning
 		warnings = append(warnings, v.Say("▲ 该单位还有特急事项或应急任务没有办完，请告知值班室。",
 			"▲ It has an emergency or an emergency task under way. Tell the desk."))
 	}
-	if p := s.app.Node.Policy(); to != "" && p.TenantOf(to) != to && len(p.Staff()[to]) == 0 {
-		warnings = append(warnings, v.Say("▲ "+p.Name(to)+"还没有人员账号。有账号之前，交给它的事项要由值班室电话联系。",
-			"▲ "+p.Name(to)+" has no staff accounts. Until it has, the desk must telephone it about its matters."))
+	if p := s.app.Node.Policy(); to != "" && p.TenantOf(to) != to && p.Attendance().ByTelephone(p, to) {
+		warnings = append(warnings, v.Say("▲ "+p.Name(to)+"近 30 天没有人登录。有人登录之前，交给它的事项要由值班室电话联系。",
+			"▲ "+p.Name(to)+": nobody has signed in for 30 days. Until somebody does, the desk must telephone it about its matters."))
 	}
 	return warnings
 }

@@ -61,7 +61,7 @@ func pending(p *policy.Policy, def *domain.Definition, r *domain.Record) (card d
 	return card, due
 }
 
-// owes reports whether the answer is the viewer's task. It is the desk's where the centre has the matter, or the unit has no accounts.
+// owes reports whether the answer is the viewer's task. It is the desk's where the centre has the matter, or nobody at the unit attends.
 func owes(v *view.Viewer, r *domain.Record) bool {
 	turn := records.Turn(r)
 	if turn == r.Custodian || !v.Policy.Peopled(turn) {

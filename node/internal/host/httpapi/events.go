@@ -67,6 +67,7 @@ func (c *call) events(wall bool) error {
 			"server_time": time.Now().UnixMilli(),
 			"line":        map[string]string{"zh": line.ZH, "en": line.EN},
 			"line_bad":    !well,
+			"on_shift":    c.caller.OnShift(),
 			"catalogue":   strconv.FormatUint(box.Ledger.Policy.Load().Version, 10), // its version; of organisations and people too
 		}
 		if notice.ZH != "" {

@@ -19,6 +19,9 @@ var errGuest = problem{
 
 // permitted refuses a caller whose roles do not open the route.
 func (c *call) permitted() error {
+	if !c.route.ForShift() {
+		c.caller = c.caller.OffShift()
+	}
 	switch {
 	case !c.route.Allows(c.caller.Grants):
 		return errs.ErrForbidden

@@ -88,7 +88,7 @@ func (b Model) ringUnsigned(ctx context.Context, r *domain.Record, unit string, 
 	return b.app.Commands.RaiseAlarm(ctx, next)
 }
 
-// unsignedCause repeats the alarm until its unit signs. Whoever acknowledged that of a unit without accounts has telephoned it.
+// unsignedCause repeats the alarm until its unit signs. Whoever acknowledged that of a unit where nobody attends has telephoned it.
 func (b Model) unsignedCause(a matter.OpenAlarm) (matter.Cause, error) {
 	switch p, unit := b.app.Node.Policy(), a.Alarm.Text("target"); {
 	case a.Closed():

@@ -30,7 +30,7 @@ func Register(a *app.App, reg *app.Registry) {
 		}
 	}})
 	reg.Kind(records.KindShift, view.KindRules{OnWall: true})
-	reg.Roster(Of(a).Current, func(v *view.Viewer) (*api.User, error) { return For(a, v).second() })
+	reg.Roster(Of(a).Current, func(v *view.Viewer) (*api.User, error) { return For(a, v).second() }, Of(a).deskGrant)
 }
 
 func isShift(r *domain.Record) bool { return r.Definition.ID == records.KindShift }
@@ -47,10 +47,13 @@ func (b Model) Shifts(from, to int64) ([]*domain.Record, error) {
 	return out, err
 }
 
+// longestShift is how long after its start a shift is looked for.
+const longestShift = 48 * time.Hour
+
 // Current returns the shift that is on duty at a tenant, or nil. Who took over early is on duty from then on.
 func (b Model) Current(tenant string) (current *domain.Record, err error) {
 	now, _ := b.app.Node.Now()
-	span := (48 * time.Hour).Milliseconds()
+	span := longestShift.Milliseconds()
 	shifts, err := b.Shifts(now-span, now+span)
 	for _, s := range shifts {
 		switch {

@@ -69,7 +69,9 @@ func (v *Viewer) Shift(r *domain.Record) api.Shift {
 	}
 	for _, a := range r.List(domain.FieldAssigned) {
 		if id, err := envelope.ParseRecordID(a); err == nil && v.Serves(r, id) {
-			s.Staff = append(s.Staff, *v.onCall(id))
+			u := v.onCall(id)
+			u.Note = v.deskNote(r, v.view.Policy.Accounts[id])
+			s.Staff = append(s.Staff, *u)
 		}
 	}
 	if f, ok := r.SealedAt("phone", seal.Full); ok {

@@ -380,12 +380,15 @@ func (b *People) ActAs(username string) (policy.Caller, error) {
 	)
 }
 
-// CallerByName gives an account's rights.
+// CallerByName gives an account's rights. A program that acts as somebody counts as their sign-in.
 func (b *People) CallerByName(username string) (policy.Caller, bool) {
 	p := b.Ledger.Policy.Load()
 	acc := p.SignsIn(strings.ToLower(username))
 	if acc == nil || !acc.Active() {
 		return policy.Caller{}, false
 	}
-	return policy.Caller{Subject: domain.Subject{User: acc.ID, Grants: acc.Grants}, Lang: "zh"}, true
+	b.Ledger.NoteAttendance(acc.ID)
+	c := b.Views.CallerOf(acc)
+	c.Lang = "zh"
+	return c, true
 }

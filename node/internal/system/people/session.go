@@ -71,6 +71,7 @@ func (b *People) begin(acc *policy.Account, name, way, factor string, from Origi
 	if err := b.Views.Sessions.Open(s, sessionLife); err != nil {
 		return nil, err
 	}
+	b.Ledger.NoteAttendance(acc.ID)
 	entry := audit.Entry{Action: "sign_in", Result: "ok", Address: from.Address, Details: map[string]string{}}
 	if way != wayOwn {
 		entry.Details["by"] = way
@@ -170,6 +171,7 @@ func (b *People) Session(token string) (*Session, policy.Caller, error) {
 	if err != nil {
 		return nil, policy.Caller{}, err
 	}
+	b.Ledger.NoteAttendance(c.User)
 	if now := time.Now().UnixMilli(); now-s.Seen > time.Minute.Milliseconds() {
 		err = b.Views.Sessions.Change(s, func(s *Session) { s.Seen = now })
 	}
@@ -193,7 +195,7 @@ func (b *People) lookUp(token string) (*Session, policy.Caller, error) {
 	if s.Ended(time.Now()) || acc == nil || !acc.Active() || !p.SignsInHere(acc) || b.keptOut(p, acc) {
 		return nil, policy.Caller{}, errors.Join(errs.ErrSession, b.Views.Sessions.End(token))
 	}
-	return s, policy.Caller{Subject: domain.Subject{User: acc.ID, Grants: acc.Grants}}, nil
+	return s, b.Views.CallerOf(acc), nil
 }
 
 // SignOut ends a session.

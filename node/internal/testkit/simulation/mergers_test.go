@@ -61,7 +61,9 @@ func (f *form) changeTree() bool {
 	return true
 }
 
-func (p *person) worksAt(unit string) bool { return unit == p.org || slices.Contains(p.formerly, unit) }
+func (p *person) worksAt(unit string) bool {
+	return unit == p.org || slices.Contains(p.formerly, unit) || unit == p.box.code && p.onShift()
+}
 
 // hasRoleAt is worksAt for today: a former unit counts only while the person has kept their role there.
 func (p *person) hasRoleAt(unit string) bool {

@@ -47,6 +47,8 @@ func (f *form) changeStaff() bool {
 	switch {
 	case p == nil:
 		return false
+	case f.verb == "roster":
+		p.putOnRoster()
 	case f.verb == "back":
 		p.must("POST", "/succession", succession.SuccessionInput{From: p.id, Back: true}, nil)
 	case f.verb == "away":

@@ -89,7 +89,8 @@ type box struct {
 // person is somebody who calls the API.
 type person struct {
 	name, id, role, org string
-	formerly            []string // units that were merged into org
+	formerly            []string  // units that were merged into org
+	shiftEnds           time.Time // of one who was put on the roster
 	box                 *box
 	header              http.Header
 }

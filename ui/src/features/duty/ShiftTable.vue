@@ -2,7 +2,7 @@
 import { computed } from 'vue'
 import DataTable from '../../kit/DataTable.vue'
 import type { Column } from '../../kit/table'
-import { say } from '../../shared/i18n'
+import { labelled, say } from '../../shared/i18n'
 import StateTag from '../../shared/StateTag.vue'
 import { useReference } from '../../shared/stores/reference'
 import type { Shift } from '../../shared/types'
@@ -36,6 +36,7 @@ const columns = computed<Column<Shift>[]>(() => [
     <template #staff="{ row: s }">
       <b v-if="!s.staff?.length && needsPeople(s)" class="amber">▲ {{ t('bench.uncovered') }}</b>
       {{ names(s) }} <span v-if="s.checked" class="soft small">✓ {{ s.checked }}</span>
+      <span v-for="u in s.staff?.filter((person) => person.note)" :key="u.id" class="swap soft small">{{ labelled(u.name, u.note!) }}</span>
       <RouterLink v-if="s.swap" :to="`/r/${s.id}`" class="swap small">◆ {{ t('duty.swapAsked', { who: s.swap.with }) }}</RouterLink>
     </template>
     <template #state="{ row: s }"><StateTag :title="say(state(s.state)?.title) || s.state" :tone="state(s.state)?.tone ?? ''" /></template>

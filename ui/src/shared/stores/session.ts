@@ -16,6 +16,10 @@ const define = defineStore('session', () => {
   let waiting: (() => void)[] = []
 
   const roles = computed(() => session.value?.grants.map((g) => g.role) ?? [])
+  /** onShift: the roster lends this person the duty officer's role. */
+  const onShift = computed(() => !!session.value?.grants.some((g) => g.shift))
+  /** acts is has, without a role that serves only to read. */
+  const acts = (...any: string[]) => !!session.value?.grants.some((g) => any.includes(g.role) && !g.read_only)
   const has = (...any: string[]) => any.some((r) => roles.value.includes(r))
   const isAdmin = computed(() => has('system_admin', 'security_admin', 'audit_admin'))
   /** onlyAdmin has no workbench and reads no matter. A sole administrator may also work the desk. */
@@ -38,6 +42,6 @@ const define = defineStore('session', () => {
     signInNeeded.value = true
     return new Promise((r) => waiting.push(r))
   }
-  return { session, signInNeeded, signIns, unsent, roles, has, isAdmin, onlyAdmin, soleAdmin, runsDesk, signedIn, askAgain }
+  return { session, signInNeeded, signIns, unsent, roles, has, acts, onShift, isAdmin, onlyAdmin, soleAdmin, runsDesk, signedIn, askAgain }
 })
 export const useSession = () => define(pinia)

@@ -1,0 +1,185 @@
+package duty_test
+
+import (
+	"encoding/json"
+	"errors"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/fengqiao/fengqiao/cluster/envelope"
+	"github.com/fengqiao/fengqiao/node/api"
+	"github.com/fengqiao/fengqiao/node/domain"
+	"github.com/fengqiao/fengqiao/node/internal/core/lookup"
+	"github.com/fengqiao/fengqiao/node/internal/core/matter"
+	"github.com/fengqiao/fengqiao/node/internal/core/policy"
+	"github.com/fengqiao/fengqiao/node/internal/core/records"
+	"github.com/fengqiao/fengqiao/node/internal/core/sessions"
+	"github.com/fengqiao/fengqiao/node/internal/lib/errs"
+	"github.com/fengqiao/fengqiao/node/internal/testkit/apptest"
+	"github.com/fengqiao/fengqiao/node/internal/testkit/fixture"
+)
+
+func shiftFields(b *apptest.Box, who string, in time.Duration) map[string]any {
+	start := b.Time.Millis() + in.Milliseconds()
+	return map[string]any{"date": "2026-03-02", "slot": "night", "start": start, "end": start + 8*records.HourMilli,
+		"leader": b.UserID("leader"), "assigned": []any{b.UserID(who)}}
+}
+
+// putOnRoster has the clerk plan a shift of eight hours.
+func putOnRoster(b *apptest.Box, who string, in time.Duration) *domain.Record {
+	b.T.Helper()
+	shift := b.MustCreate("duty", records.KindShift, "", shiftFields(b, who, in))
+	b.RunUntilIdle()
+	atDesk(b, who)
+	return shift
+}
+
+// atDesk gives a person their present rights, as each request does, and reports whether a shift lends them the desk.
+func atDesk(b *apptest.Box, who string) bool {
+	b.People[who] = b.Views.CallerOf(b.Ledger.Policy.Load().Accounts[b.People[who].User])
+	return b.People[who].OnShift()
+}
+
+func asJSON(b *apptest.Box, v any, err error) string {
+	b.T.Helper()
+	text, unwritten := json.Marshal(v)
+	fixture.Must(b.T, errors.Join(err, unwritten))
+	return string(text)
+}
+
+func TestTheDeskComesAndGoesWithTheShiftInAnOpenSession(t *testing.T) {
+	t.Parallel()
+	b := apptest.New(t)
+	session, err := b.System.People.SignIn(t.Context(), "station01", b.NewPassword("station01"), sessions.Origin{Address: "127.0.0.1"})
+	fixture.Must(t, err)
+	expect := func(when string, want bool) {
+		t.Helper()
+		_, c, err := b.System.People.Session(session.Token)
+		if b.People["station"] = c; err != nil || policy.HasRole(c.Grants, domain.RoleDutyOfficer) != want {
+			t.Fatalf("%s the roles are %v: %v", when, c.Grants, err)
+		}
+	}
+	shift := putOnRoster(b, "station", time.Hour)
+	b.Advance(59 * time.Minute)
+	expect("before the shift", false)
+	b.Advance(time.Minute)
+	expect("on the shift", true)
+
+	shift = b.Take("station", shift, "go_on", matter.Input{})
+	r := b.MustCreate("station", records.KindEvent, "register", map[string]any{"title": "路灯不亮", "type": "01"})
+	r = b.Take("station", r, "dispatch", matter.Input{Inputs: map[string]any{"to": fixture.Village}})
+	if e := records.LastStep(r, "dispatch"); e.Inputs["shift"] != shift.ID.String() || r.Reporter != fixture.Fengqiao {
+		t.Fatalf("the history does not name the shift, or the call is not the desk's: %+v of %s", e, r.Reporter)
+	}
+	page, err := b.View(b.People["station"], r.ID)
+	if err != nil || page.Undo == nil {
+		t.Fatalf("no undo is offered: %v", err)
+	}
+	fixture.Must(t, b.Matters.Undo(t.Context(), b.People["station"], r.ID, lookup.Version(r)))
+
+	b.Advance(8*time.Hour + 10*time.Minute)
+	expect("while the handover is due", true)
+	apptest.Call[api.Handover](b, "station", "getHandover", "id="+shift.ID.String(), nil)
+	for _, alarm := range apptest.Call[api.AlarmList](b, "station", "listAlarms", "", nil).Items {
+		id, err := envelope.ParseRecordID(alarm.ID)
+		fixture.Must(t, err)
+		b.Take("station", b.MustRecord(id), "acknowledge", matter.Input{})
+	}
+	b.Take("station", b.MustRecord(shift.ID), "hand_over", matter.Input{Fields: map[string]any{"equipment_ok": true, "summary": "一切正常",
+		"open_items": int64(0), "open_alarms": int64(0)}})
+	expect("once the handover is signed", false)
+
+	shift = putOnRoster(b, "station", 0)
+	b.Take("station", shift, "go_on", matter.Input{})
+	b.Advance(8*time.Hour + 30*time.Minute)
+	expect("half an hour after a shift that was never handed over", false)
+	b.Verify()
+}
+
+func TestAShiftWidensNoOtherRight(t *testing.T) {
+	t.Parallel()
+	b := apptest.New(t)
+	own := b.Take("station", withStation(b), "resolve", matter.Input{Fields: map[string]any{"result": "已修好"}})
+	shift := putOnRoster(b, "station", 0)
+	cadre := b.People["station"]
+	_, planned := b.Create(t.Context(), cadre, records.KindShift, "", matter.Input{Fields: shiftFields(b, "grid", 0)})
+	_, longer := b.Step(t.Context(), cadre, shift.ID, "amend", "", matter.Input{Fields: map[string]any{"end": shift.Int("end") + 1}})
+	for what, err := range map[string]error{"planning": planned, "a longer shift": longer,
+		"the portal's files": b.Try("station", "getWindow", "", nil, nil), "imports": b.Try("station", "listImports", "", nil, nil)} {
+		if !errors.Is(err, errs.ErrForbidden) {
+			t.Errorf("%s: %v", what, err)
+		}
+	}
+	_, err := b.Step(t.Context(), cadre, own.ID, "verify", "", matter.Input{})
+	if refusal, is := errors.AsType[*errs.InputError](err); !is || refusal.Fields[0].Code != "measured_by" {
+		t.Errorf("verifying the own station's work: %v", err)
+	}
+	b.MustCreate("leader", records.KindShift, "", shiftFields(b, "leader", 0))
+	if b.RunUntilIdle(); atDesk(b, "leader") {
+		t.Error("a leader got the role by entering themselves")
+	}
+	roster := asJSON(b, apptest.Call[api.Roster](b, "leader", "getRoster", "", nil), nil)
+	if !strings.Contains(roster, "当班时有值班员权限") {
+		t.Errorf("the roster does not say who has the desk's rights: %s", roster)
+	}
+}
+
+func TestTheRosterGetsThePlaceOfACryButNoReporterAndNoAccusation(t *testing.T) {
+	t.Parallel()
+	b := apptest.New(t)
+	putOnRoster(b, "station", 0)
+	report := func(content, place string) *domain.Record {
+		r, err := b.TakeIn(b.Ledger.OwnCaller(), map[string]any{"title": content, "type": "01", "content": content, "place": place,
+			"village": fixture.Village, "reporter_name": "何秀英", "reporter_phone": "13912345678"})
+		fixture.Must(t, err)
+		return r
+	}
+	ordinary, cry := report("邻居半夜放鞭炮", "东街"), report("救命，有人落水了", "石桥下游")
+	held := report("举报村主任贪污修路款。救命，有人要跳楼了", "粮站楼顶")
+	b.RunUntilIdle()
+	cadre := b.People["station"]
+	if _, err := b.View(cadre, held.ID); !errors.Is(err, errs.ErrNotFound) || !slices.Contains(b.Readers(held.ID), "duty") {
+		t.Errorf("the held accusation: %v; its readers are %v", err, b.Readers(held.ID))
+	}
+	alarms, err := b.Alarms(cadre)
+	heard := asJSON(b, alarms, err)
+	page, err := b.View(cadre, cry.ID)
+	cryPage := asJSON(b, page, err)
+	if !strings.Contains(heard, "石桥下游") || !strings.Contains(heard, "粮站楼顶") || page.Fields["place"].Hidden {
+		t.Errorf("a place is missing in %s or %s", heard, cryPage)
+	}
+	page, err = b.View(cadre, ordinary.ID)
+	all := heard + cryPage + asJSON(b, page, err)
+	for _, secret := range []string{"何秀英", "何*", "5678", "鞭炮", "贪污"} {
+		if strings.Contains(all, secret) {
+			t.Errorf("%s is shown", secret)
+		}
+	}
+	_, err = b.Step(t.Context(), cadre, ordinary.ID, "accept", "", matter.Input{Fields: map[string]any{"urgency": "emergency"}})
+	if refusal, is := errors.AsType[*errs.InputError](err); !is || refusal.Fields[0].Code != "reporter_withheld" {
+		t.Errorf("opening a report by calling it an emergency: %v", err)
+	}
+	if !records.IsEmergency(b.Take("station", b.MustRecord(cry.ID), "accept", matter.Input{})) {
+		t.Error("accepting the cry made no emergency of it")
+	}
+}
+
+func TestEveryBoxFoldsAStepOfTheRosterOnceItsLevelIsInForce(t *testing.T) {
+	t.Parallel()
+	c, county, township, _ := apptest.NewCounty(t)
+	r := township.ReportHere("路灯不亮")
+	putOnRoster(township, "grid", 0)
+	if _, err := township.Step(t.Context(), township.People["grid"], r.ID, "accept", "", matter.Input{}); !errors.Is(err, errs.ErrForbidden) {
+		t.Fatalf("a step that an older box could not fold: %v", err)
+	}
+	township.ReportHere("井盖破损") // Their own role still serves.
+	c.RaiseLevel()
+	c.RunUntilIdle()
+	township.Take("grid", township.MustRecord(r.ID), "accept", matter.Input{})
+	c.Verify()
+	if state := county.MustRecord(r.ID).State; state != "accepted" {
+		t.Fatalf("the county has it %s", state)
+	}
+}
