@@ -40,6 +40,7 @@ const dark = [
   '/app/import',
   '/app/admin/county',
   '/app/admin/kinds',
+  '/app/admin/deadlines',
   '/app/admin/audit',
   'several',
   'record',

@@ -1676,6 +1676,30 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/deadlines": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * The time limits that rest on no law, by kind
+         * @description The time limits that rest on no law, by kind. For system_admin.
+         */
+        get: operations["listDeadlines"];
+        put?: never;
+        /**
+         * Set time limits for the new matters of a kind
+         * @description Set time limits for the new matters of a kind. For system_admin.
+         */
+        post: operations["setDeadlines"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/decisions": {
         parameters: {
             query?: never;
@@ -7617,6 +7641,24 @@ export interface components {
         DataSets: {
             items: components["schemas"]["DataSet"][];
         };
+        DeadlineChange: {
+            kind?: string;
+            limits?: {
+                [key: string]: string;
+            };
+            version?: number;
+        };
+        DeadlineRow: {
+            key: string;
+            limit: string;
+            shipped: string;
+            title: string;
+            when?: string;
+        };
+        DeadlineSettings: {
+            kinds: components["schemas"]["KindDeadlines"][];
+            set_by?: string;
+        };
         DecidedStep: {
             choices: components["schemas"]["Choice"][];
             differs: components["schemas"]["Difference"][];
@@ -8214,8 +8256,10 @@ export interface components {
         Grant: {
             organisation: string;
             organisation_name: string;
+            read_only?: boolean;
             role: string;
             role_title: string;
+            shift?: string;
         };
         GrantInput: {
             organisation: string;
@@ -8602,6 +8646,12 @@ export interface components {
         Invitation: {
             apart?: boolean;
             invitation?: string;
+        };
+        KindDeadlines: {
+            id: string;
+            rows: components["schemas"]["DeadlineRow"][];
+            title: string;
+            version: number;
         };
         Knew: {
             at: number;
@@ -10794,6 +10844,7 @@ export interface components {
         User: {
             id: string;
             name: string;
+            note?: string;
             phone?: string;
             username: string;
         };
@@ -15149,6 +15200,82 @@ export interface operations {
             };
             401: components["responses"]["401"];
             403: components["responses"]["403"];
+            503: components["responses"]["503"];
+            /** @description Problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    listDeadlines: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["DeadlineSettings"];
+                };
+            };
+            401: components["responses"]["401"];
+            403: components["responses"]["403"];
+            503: components["responses"]["503"];
+            /** @description Problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    setDeadlines: {
+        parameters: {
+            query?: never;
+            header: {
+                "Idempotency-Key": string;
+                "X-CSRF-Token": string;
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["DeadlineChange"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["DeadlineSettings"];
+                };
+            };
+            400: components["responses"]["400"];
+            401: components["responses"]["401"];
+            403: components["responses"]["403"];
+            409: components["responses"]["409"];
+            413: components["responses"]["413"];
+            422: components["responses"]["422"];
+            429: components["responses"]["429"];
             503: components["responses"]["503"];
             /** @description Problem */
             default: {

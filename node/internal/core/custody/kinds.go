@@ -9,6 +9,7 @@ import (
 
 	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/node/domain"
+	"github.com/fengqiao/fengqiao/node/internal/core/catalog"
 	"github.com/fengqiao/fengqiao/node/internal/core/ledger"
 	"github.com/fengqiao/fengqiao/node/internal/core/policy"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
@@ -90,6 +91,10 @@ func (b *Custody) renewOpen(ctx context.Context) (failed error) {
 		if !ok || now.Level < level {
 			continue
 		}
+		stays := map[envelope.DefinitionRef]bool{} // Deadlines that the office sets are for new matters.
+		for ref, old := range p.Definitions {
+			stays[ref] = ref.ID == kind && (ref.Version >= now.Version || catalog.DiffersOnlyInDeadlines(old, now))
+		}
 		lists := [][]byte{records.KeyOf("ko", kind)}
 		for _, custodian := range p.SeatsOf(b.Ledger.ID.Origin(), b.Ledger.Organisation()) {
 			if kind == records.KindPetition {
@@ -98,7 +103,7 @@ func (b *Custody) renewOpen(ctx context.Context) (failed error) {
 		}
 		for _, list := range lists {
 			failed = errors.Join(failed, b.Ledger.EachBetween(list, 0, math.MaxInt64, func(r *domain.Record) error {
-				if r.Definition.Version >= now.Version || !b.renews(p, now, r) {
+				if stays[r.Definition] || !b.renews(p, now, r) {
 					return ctx.Err()
 				}
 				yield(ctx) // people first

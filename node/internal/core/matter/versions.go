@@ -6,8 +6,10 @@ import (
 
 	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/node/domain"
+	"github.com/fengqiao/fengqiao/node/internal/core/catalog"
 	"github.com/fengqiao/fengqiao/node/internal/core/custody"
 	"github.com/fengqiao/fengqiao/node/internal/core/ledger"
+	"github.com/fengqiao/fengqiao/node/internal/core/policy"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
 )
 
@@ -34,14 +36,36 @@ func (b *Matters) AdoptDefinitions(ctx context.Context) error {
 	}
 	p := b.Ledger.Policy.Load()
 	for _, k := range b.Ledger.Kinds.Embedded.KindsAt(b.Ledger.Level()) {
-		if cur, ok := p.Current[k.Definition.ID]; ok && cur.Version >= k.Definition.Version {
-			continue
-		}
-		if err := b.Adopt(ctx, b.Ledger.OwnCaller(), k.Definition, string(k.Source)); err != nil {
+		if err := b.adoptShipped(ctx, p, k); err != nil {
 			return fmt.Errorf("service: adopt kind %s: %w", k.Definition.ID, err)
 		}
 	}
 	return nil
+}
+
+// adoptShipped adopts a shipped version unless the box has it or a later one. The deadlines that the office has set go along.
+func (b *Matters) adoptShipped(ctx context.Context, p *policy.Policy, k *catalog.Kind) error {
+	own, text := p.Definitions[p.Current[k.Ref.ID]], k.Source
+	if own == nil {
+		return b.Adopt(ctx, b.Ledger.OwnCaller(), k.Definition, string(text))
+	}
+	basis, recognised := b.Ledger.Kinds.Embedded.BasisOf(own)
+	switch {
+	case recognised && basis.Ref.Version >= k.Ref.Version, !recognised && own.Version >= k.Ref.Version:
+		return nil
+	case !recognised || basis.Ref == p.Current[k.Ref.ID]:
+		return b.Adopt(ctx, b.Ledger.OwnCaller(), k.Definition, string(text))
+	}
+	text, err := catalog.WithDeadlines(text, max(p.NextVersion(own.ID), k.Ref.Version+1),
+		catalog.CarryDeadlines(own, basis.Definition, k.Definition))
+	if err != nil {
+		return err
+	}
+	def, err := b.CheckDefinition(text)
+	if err != nil {
+		return err
+	}
+	return b.Adopt(ctx, b.Ledger.OwnCaller(), def, string(text))
 }
 
 // FollowLevel adopts the kinds that waited for a level which has come into

@@ -1,5 +1,5 @@
 // Package masterdata gives pages what their forms are drawn from: record types, code tables, organisations and colleagues.
-// It also lets an administrator add an organisation or a record type.
+// It also lets an administrator add an organisation or a record type, and set deadlines.
 package masterdata
 
 import (
@@ -37,5 +37,6 @@ func New(a *app.App, reg *app.Registry) *MasterData {
 				return b.PutDefinition(c.Context, c.Caller, in)
 			}),
 	)
+	reg.Routes(b.deadlineRoutes()...)
 	return b
 }

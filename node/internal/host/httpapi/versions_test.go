@@ -28,7 +28,7 @@ var unversioned = map[string][]string{
 	"it brings a file, which no page filled in":     {"setBaseMap", "importOutlines", "importDivisions", "stageUpgrade", "putImportFiles"},
 	"it is one person's own":                        {"saveDraft", "sharePosition", "putOffInboxRows", "saveView", "lockSession"},
 	"it prepares an import, and stores nothing yet": {"mapImport", "confirmWaitingDossier"},
-	"its body names the version":                    {"approveSystem", "putDefinition"},
+	"its body names the version":                    {"approveSystem", "putDefinition", "setDeadlines"},
 	"it is answered once, and a second is refused":  {"answerRestoreReview"},
 }
 
