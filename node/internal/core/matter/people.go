@@ -71,8 +71,8 @@ func guardUsername(p *policy.Policy, wrong *errs.InputError, d *Draft, name stri
 // guardScope: an administrator gives rights inside their own organisation, and cannot join duties that are separate.
 func guardScope(p *policy.Policy, wrong *errs.InputError, c policy.Caller, grants []domain.Grant) {
 	if domain.IsSoleAdmin(grants) && !domain.IsSoleAdmin(c.Grants) {
-		wrong.Add("grants", "roles_exclude", "三个管理员角色已经分开，只有技术人员在本机终端才能合给一人",
-			"The administrators' duties are separate. Only a technician at the box can give all three to one person.")
+		wrong.Add("grants", "roles_exclude", "三个管理员角色已经分开，不能再合给一人",
+			"The administrators' duties are separate, and cannot be given to one person again.")
 	}
 	for _, g := range grants {
 		covered := slices.ContainsFunc(c.Grants, func(own domain.Grant) bool {
