@@ -165,6 +165,7 @@ var kindsInCore = map[string]struct{ kinds, reason string }{
 	"core/matter/inherited.go":    {"mediation", "refuses an acceptance that would reveal a reporter"},
 	"core/policy/accused.go":      {"petition", "names the roles that handle an accusation"},
 	"core/policy/reporter.go":     {"mediation petition", "names the roles that may learn a reporter"},
+	"core/policy/shift.go":        {"shift", "keeps somebody who works the desk through the roster from changing it"},
 	"core/records/conversion.go":  {"mediation", "says from when a team knows the parties"},
 	"core/records/origin.go":      {"petition", "says which matters came from outside"},
 	"core/records/petition.go":    {"petition", "joins a petition and its cases into one complaint"},

@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"math"
+	"reflect"
 	"strconv"
 	"time"
 
@@ -93,7 +94,8 @@ func (b *Custody) renewOpen(ctx context.Context) (failed error) {
 		}
 		stays := map[envelope.DefinitionRef]bool{} // Deadlines that the office sets are for new matters.
 		for ref, old := range p.Definitions {
-			stays[ref] = ref.ID == kind && (ref.Version >= now.Version || catalog.DiffersOnlyInDeadlines(old, now))
+			ownDeadlines := catalog.DiffersOnlyInDeadlines(old, now) && !reflect.DeepEqual(old.Profiles, now.Profiles)
+			stays[ref] = ref.Version >= now.Version || ownDeadlines
 		}
 		lists := [][]byte{records.KeyOf("ko", kind)}
 		for _, custodian := range p.SeatsOf(b.Ledger.ID.Origin(), b.Ledger.Organisation()) {

@@ -47,7 +47,8 @@ func closesWithResult(def *domain.Definition, r *domain.Record) bool {
 		return false
 	}
 	gate, gated := def.Gate(step.Gate)
-	return !gated || !slices.ContainsFunc(domain.CheckAll(gate.Rules, r), func(f domain.Failed) bool { return f.Condition.Present != "result" })
+	other := func(f domain.Failed) bool { return f.Condition.Present != "result" }
+	return !gated || !slices.ContainsFunc(domain.CheckAll(gate.Rules, r), other)
 }
 
 func withoutThen(in matter.Input) matter.Input {

@@ -57,7 +57,7 @@ func TestMergerStopsNobodyAtAFire(t *testing.T) {
 		b.Take("station", fire, "sign", matter.Input{})
 		preview := apptest.Call[succession.Succession](b.Box, "system", "previewSuccession", "from="+fixture.Station+"&to="+newStation, nil)
 		b.expectWords(preview.Notes, "还有特急事项", true)
-		b.expectWords(preview.Notes, "市场监管所还没有人员账号", true)
+		b.expectWords(preview.Notes, "市场监管所近 30 天没有人登录", true)
 		for _, who := range []string{"system", "security"} {
 			b.Advance(time.Minute)
 			b.expectWords(b.merge(who, fixture.Station, newStation).Holdings, "照常办理", who == "system")
