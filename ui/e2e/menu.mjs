@@ -1,6 +1,10 @@
 // Finding one's way: the menu of every demo login, the search box, the directory, old addresses, and the frame at 200 %.
+import { execFileSync } from 'node:child_process'
+import { join } from 'node:path'
+import { bin, startBox } from './boxes.mjs'
 import { assert, settled, until } from './kit.mjs'
-import { picture } from './picture.mjs'
+import { look, picture } from './picture.mjs'
+import { enrol } from './signin.mjs'
 
 const desk = '工作台 事项 值班应急 巡查排查 通讯录和台账 统计考核'
 const leader = '总览 待我审批 事项 值班应急 统计考核 通讯录和台账'
@@ -41,14 +45,34 @@ async function openEveryTab(p, user) {
     await until(`${user} has ${href} loaded`, async () => !(await p.locator('#page [aria-busy=true]').count()))
     assert(await p.locator('#page a.about[href^="/manual/zh-CN/"]').count(), `${href} has no link to the manual`)
   }
-  for (const place of await hrefs(p, '.side a.place, .side .foot a')) {
+  async function openPlace(place) {
     await open('.side a', place)
     for (const tab of (await hrefs(p, '.place-tabs a')).slice(1)) await open('.place-tabs a', tab)
   }
+  for (const place of await hrefs(p, '.side a.place, .side .foot a:not(.view)')) await openPlace(place)
+  for (const place of await hrefs(p, '.side .foot a.view')) await openPlace(place) // Administration unfolds under the settings.
   assert(!refused.length, `${user} is offered what the server refuses: ${refused.join(', ')}`)
 }
 
-export default async function ({ context, signIn, test, logins }) {
+/** Founds a box whose sole administrator also works the desk, and signs that person in. */
+async function foundAlone(p, box, url) {
+  const admin = { role: 'sole_admin', desk: true, username: 'zhuren', name: '主任', password: 'correct-horse-9' }
+  const [, code] = await until('the setup code', () => /setup code: (\S+)/.exec(box.output()))
+  const founded = await p.request.post(`${url}/api/v1/setup`, {
+    headers: { 'Idempotency-Key': 'found-the-township' },
+    data: { code, organisation: '330681109', name: '枫桥镇', time_checked: true, admins: [admin] },
+  })
+  assert(founded.ok(), await founded.text())
+  await p.goto(`${url}/app/workbench`)
+  await p.getByLabel('用户名').fill(admin.username)
+  await p.getByLabel('密码', { exact: true }).fill(admin.password)
+  await p.keyboard.press('Enter')
+  await enrol(p, 'sole')
+  await p.waitForSelector('#page h1')
+  await settled(p)
+}
+
+export default async function ({ root, port, context, signIn, test, logins }) {
   const open = async (user, path = '/app') => {
     const p = await signIn(await context({ viewport: { width: 1366, height: 768 } }), user, path)
     await p.waitForSelector('#page h1')
@@ -65,6 +89,35 @@ export default async function ({ context, signIn, test, logins }) {
       if (!alike.includes(user)) await openEveryTab(p, user)
       await p.context().close()
     }
+  })
+
+  await test('a new box has six entries, its empty pages say what to do, and a module is switched on', async () => {
+    const dir = join(root, 'new-box')
+    execFileSync(bin, ['init', '--key-place', root, '--data', dir], { stdio: 'pipe' })
+    const box = startBox(['serve', '--data', dir, '--log', 'error'], port + 20)
+    const p = await (await context({ viewport: { width: 1366, height: 768 } })).newPage()
+    await foundAlone(p, box, `http://127.0.0.1:${port + 20}`)
+    const entries = async () => (await p.locator('.side nav a .grow, .side .foot a:not(.view)').allInnerTexts()).join(' ')
+    assert((await entries()) === '工作台 事项 值班应急 通讯录 统计考核 设置', await entries())
+    const next = { '/': '登记一件', '/records': '导入旧台账', '/contacts': '导入村、站所和人员', '/duty/roster': '导入值班表', '/leader': '登记一件' }
+    for (const [path, name] of Object.entries(next)) {
+      await go(p, path)
+      await p.locator('#page .empty').getByRole('link', { name }).waitFor()
+      await look(p, `new-box${path.replaceAll('/', '-')}`)
+    }
+    await p.keyboard.press('Control+k')
+    await p.keyboard.type('巡查排查')
+    await p.keyboard.press('Enter')
+    await arrives(p, '/rounds')
+
+    await p.locator('.side').getByRole('link', { name: '设置', exact: true }).click()
+    await p.getByRole('button', { name: '放进菜单：巡查排查', exact: true }).click()
+    await until('the menu has it', async () => (await entries()).includes('巡查排查'))
+    await look(p, 'new-box-modules')
+    await openEveryTab(p, 'the sole administrator')
+    await look(p, 'new-box-administration')
+    await p.context().close()
+    await box.stop()
   })
 
   const duty = await open('duty')
