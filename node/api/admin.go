@@ -376,8 +376,9 @@ type MoveInList struct {
 	Kind      string        `json:"kind"`
 	Title     string        `json:"title"`
 	State     string        `json:"state" enum:"mapping,checked,running,done,undone,failed"`
-	Sure      bool          `json:"sure"` // false: a person should confirm what list it is
-	Mine      bool          `json:"mine"` // the caller may bring it
+	Sure      bool          `json:"sure"`             // false: a person should confirm what list it is
+	Mine      bool          `json:"mine"`             // the caller may bring it
+	Second    bool          `json:"second,omitempty"` // contacts in a sheet of units, or stations in one of staff
 	By        []string      `json:"by,omitempty"`
 	Legible   bool          `json:"legible"` // the caller may read its rows
 	Rows      int           `json:"rows"`

@@ -36,6 +36,7 @@ export default async function ({ url, context, signIn, test }) {
     await hands.type('fyc')
     await offered('枫源村')
     await hands.press('Enter')
+    await hands.click(security.getByRole('checkbox', { name: '开通账号' }))
     await until('the proposed user name', async () => (await security.inputValue('#colleague-username')) === 'shanxiaoming')
     await security.locator('.el-select-dropdown:visible').waitFor({ state: 'detached' })
     await accessible(security)
@@ -44,7 +45,7 @@ export default async function ({ url, context, signIn, test }) {
     await security.locator('.slip svg').waitFor()
     await hands.click(security.locator('.slip').getByRole('button', { name: '打印' }))
     assert(await security.evaluate(() => window.printed), 'nothing was printed')
-    await hands.atMost('add a colleague, with a printed slip', { forms: 1, clicks: 2, keys: 26 })
+    await hands.atMost('add a colleague, with a printed slip', { forms: 1, clicks: 3, keys: 26 })
     await row('shanxiaoming').getByText('枫源村').waitFor()
     await accessible(security)
     await picture(security, 'colleague-slip')
@@ -103,7 +104,7 @@ export default async function ({ url, context, signIn, test }) {
     assert(roles.includes('信访') && !roles.includes('值班员'), roles)
   })
 
-  await test('a namesake gets another user name, and a wrong form says what is wrong', async () => {
+  await test('a new colleague is a contact until they are given a login, and a wrong form says what is wrong', async () => {
     await security.getByRole('button', { name: '添加同事' }).click()
     await security.fill('#colleague-name', '单小明')
     await security.fill('#colleague-phone', '1380000123')
@@ -114,6 +115,9 @@ export default async function ({ url, context, signIn, test }) {
     await security.getByText('手机号码应为 11 位').waitFor()
     await security.fill('#colleague-phone', '')
     await security.keyboard.press('Control+Enter')
+    await row('单小明').getByText('未开通账号').waitFor()
+    await row('单小明').getByRole('button', { name: '开通账号' }).click()
+    await security.getByRole('dialog').getByRole('button', { name: '保存' }).click()
     await security.locator('.slip').getByText('shanxiaoming2').waitFor()
     const first = await security.locator('.slip .code').last().innerText()
     const desk = await (await office()).newPage()

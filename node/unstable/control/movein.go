@@ -110,7 +110,7 @@ func (t tools) moveIn(c *call) (any, error) {
 
 func (t tools) chooseLists(caller policy.Caller, lists map[string]string) error {
 	for _, l := range t.o.Box.System.Lists.MoveIn(caller).Lists {
-		if kind, given := lists[l.File]; given && l.State != "done" {
+		if kind, given := lists[l.File]; given && l.State != "done" && !l.Second {
 			if _, err := t.o.Box.System.Lists.ChooseList(caller, l.ID, kind); err != nil {
 				return err
 			}

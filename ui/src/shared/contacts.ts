@@ -10,7 +10,8 @@ const bare = (text = '') => text.toLowerCase().replace(/[\s-]+/g, '')
 export function findContacts(lines: Contact[], typed: string): Contact[] {
   const words = typed.split(/\s+/).map(bare).filter(Boolean)
   const fits = (line: Contact, word: string) =>
-    [line.name, line.office, line.initials, line.phone].some((text) => bare(text).includes(word)) || bare(line.pinyin).startsWith(word)
+    [line.name, line.office, line.post, line.initials, line.phone].some((text) => bare(text).includes(word)) ||
+    bare(line.pinyin).startsWith(word)
   return lines.filter((line) => words.every((word) => fits(line, word)))
 }
 

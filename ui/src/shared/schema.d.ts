@@ -8999,6 +8999,7 @@ export interface components {
             problem?: string;
             questions: number;
             rows: number;
+            second?: boolean;
             sheet?: string;
             /** @enum {string} */
             state: "mapping" | "checked" | "running" | "done" | "undone" | "failed";
@@ -9675,6 +9676,7 @@ export interface components {
             cells: string[];
             closed?: boolean;
             id: string;
+            implied?: boolean;
             keeper?: string;
             late?: boolean;
             look_by?: number;

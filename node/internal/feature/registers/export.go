@@ -46,7 +46,7 @@ func (b *Registers) export(c *route.Call, in RegisterExportInput) (route.File, e
 	if !known || !policy.IsRegister(def) || !b.reads(c.Caller, def, custodian) {
 		return route.File{}, errs.ErrNotFound
 	}
-	all, err := b.found(c.Context, def, custodian, "", func(*entry) bool { return true })
+	all, err := b.listed(c.Context, def, custodian, "", func(*entry) bool { return true })
 	if err != nil {
 		return route.File{}, err
 	}

@@ -38,6 +38,7 @@ type entry struct {
 	outdated func() bool // its text depends on a matter whose readers have changed
 	state    string
 	open     bool
+	implied  bool   // It is no record, see listed.
 	due      int64  // when somebody must look at it again
 	clock    string // by which
 	term     int64  // when its term of office ends; 0 without one

@@ -58,6 +58,7 @@ type RegisterEntry struct {
 	Keeper     string   `json:"keeper,omitempty"`  // unit that looks at it then
 	Step       string   `json:"step,omitempty"`    // by which the caller says that it is still right
 	Twin       string   `json:"twin,omitempty"`    // the entry that says the same, into which this one is to be merged
+	Implied    bool     `json:"implied,omitempty"` // a committee or mediator that has no entry; the id is the unit's or the person's
 }
 
 const (
@@ -149,7 +150,7 @@ func (b *Registers) list(c *route.Call, _ route.None) (RegisterList, error) {
 		if !b.reads(c.Caller, def, custodian) {
 			continue
 		}
-		found, err := b.found(c.Context, def, custodian, "", func(e *entry) bool { return e.open })
+		found, err := b.listed(c.Context, def, custodian, "", func(e *entry) bool { return e.open })
 		if err != nil {
 			return out, err
 		}
@@ -204,7 +205,7 @@ func (b *Registers) entries(c *route.Call, _ route.None) (RegisterPage, error) {
 		return out, err
 	}
 	now, _ := b.app.Node.Now()
-	found, err := b.found(c.Context, def, custodian, c.Query("q"), func(e *entry) bool {
+	found, err := b.listed(c.Context, def, custodian, c.Query("q"), func(e *entry) bool {
 		switch c.Query("show") {
 		case "due":
 			return e.open && e.isDue(now)
@@ -236,7 +237,9 @@ func (b *Registers) entries(c *route.Call, _ route.None) (RegisterPage, error) {
 		if e.twin != nil {
 			line.Twin = e.twin.id.String()
 		}
-		keepers.say(&line, c.Caller, e)
+		if line.Implied = e.implied; !e.implied {
+			keepers.say(&line, c.Caller, e)
+		}
 		for _, column := range out.Columns {
 			text := view.FieldText(def, column.Key, e.values[column.Key])
 			if column.Key == columnTownship {

@@ -99,6 +99,7 @@ func (l *moving) view(b *Lists, c policy.Caller) api.MoveInList {
 		Title:     j.list.title.In(c.Lang),
 		State:     j.view.State,
 		Sure:      l.sure,
+		Second:    l.second,
 		Mine:      j.list.may(c),
 		Rows:      j.view.Rows,
 		Done:      j.view.Done,
@@ -332,8 +333,8 @@ func (b *Lists) recognise(c policy.Caller, f moved) ([]*moving, error) {
 		if err != nil {
 			return out, err
 		}
-		second, err := b.secondOf(c, known, kind, part, f, t)
-		if out = append(append(out, &moving{job: l, sure: sure}), second...); err != nil {
+		lists, err := b.withSecond(c, &moving{job: l, sure: sure}, f)
+		if out = append(out, lists...); err != nil {
 			return out, err
 		}
 	}
@@ -347,20 +348,22 @@ func (b *Lists) recognise(c policy.Caller, f moved) ([]*moving, error) {
 	return out, nil
 }
 
-// secondOf returns the other list that a sheet holds, if it has one.
-func (b *Lists) secondOf(c policy.Caller, known []*List, kind, part string, f moved, t *sheet.Table) ([]*moving, error) {
-	at := slices.IndexFunc(known, func(l *List) bool { return l.id == secondList[kind] })
-	if at < 0 {
-		return nil, nil
+// withSecond returns a list, and behind it the other list that its sheet holds, if it has one.
+func (b *Lists) withSecond(c policy.Caller, first *moving, f moved) ([]*moving, error) {
+	j, lists := first.job, []*moving{first}
+	if secondList[j.list.id] == "" || j.isSecond() {
+		return lists, nil
 	}
-	if rows, note, err := b.rearrange(b.Ledger.Policy.Load(), t, known[at]); err != nil || note == nil || rows.RowCount == 0 {
-		return nil, fileError(err)
+	kind := secondList[j.list.id]
+	trial, err := b.newJob(c, kind, app.FeedFile{Name: f.name, Sheet: j.sheet, Data: f.data}, nil) // It leaves no line in the audit.
+	if err != nil || !trial.isSecond() {
+		return lists, err
 	}
-	j, err := b.move(c, known[at].id, part, f)
+	second, err := b.move(c, kind, j.sheet, f)
 	if err != nil {
-		return nil, err
+		return lists, err
 	}
-	return []*moving{{job: j, sure: true, second: true}}, nil
+	return append(lists, &moving{job: second, sure: true, second: true}), nil
 }
 
 // listNames are what offices call their lists.
@@ -483,11 +486,19 @@ func (b *Lists) ChooseList(c policy.Caller, id, kind string) (api.MoveIn, error)
 		if err != nil {
 			return api.MoveIn{}, err
 		}
-		lists = []*moving{{job: j, sure: true}}
+		if lists, err = b.withSecond(c, &moving{job: j, sure: true}, moved{was.view.File, was.data}); err != nil {
+			return api.MoveIn{}, err
+		}
 	}
 	was.forgetNames(b)
 	m.mu.Lock()
-	m.lists = slices.Replace(m.lists, at, at+1, lists...)
+	m.lists = slices.DeleteFunc(slices.Replace(m.lists, at, at+1, lists...), func(l *moving) bool {
+		stale := l.second && slices.Contains(all, l) && l.job.view.File == was.view.File && l.job.sheet == was.sheet
+		if stale {
+			l.job.forgetNames(b)
+		}
+		return stale
+	})
 	m.mu.Unlock()
 	b.orderMove()
 	return b.MoveIn(c), nil

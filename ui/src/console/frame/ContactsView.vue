@@ -42,7 +42,7 @@ const groups = computed(() => (['units', 'villages', 'people'] as const)
       <h2>{{ group.title }} <span class="num soft small">{{ group.lines.length }}</span></h2>
       <ul>
         <li v-for="(line, i) in group.lines" :key="i">
-          <span class="grow">{{ line.name }} <small v-if="line.office" class="soft">{{ line.office }}</small></span>
+          <span class="grow">{{ line.name }} <small v-if="line.office" class="soft">{{ line.office }} {{ line.post }}</small></span>
           <a class="num" :href="`tel:${line.phone}`" data-stop>{{ line.phone }}</a>
         </li>
       </ul>

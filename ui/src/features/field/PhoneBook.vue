@@ -18,7 +18,7 @@ onMounted(takeRest)
     <div class="field"><input v-model="typed" type="search" :aria-label="t('findName')" :placeholder="t('findName')"></div>
     <p v-if="!lines.length" class="card soft">{{ t('nobody') }}</p>
     <a v-for="l in lines" :key="l.name + l.phone" class="card row line" :href="`tel:${l.phone}`">
-      <span class="grow wrap"><b>{{ l.name }}</b> <span class="soft small">{{ l.office }}</span></span>
+      <span class="grow wrap"><b>{{ l.name }}</b> <span class="soft small">{{ l.office }} {{ l.post }}</span></span>
       <span class="num blue">☎ {{ l.phone }}</span>
     </a>
   </div>

@@ -23,6 +23,8 @@ const { job, open, busy, problem, run, say } = trial
 const lists = computed(() => move.value?.lists ?? [])
 const ready = computed(() => lists.value.filter((l) => l.mine && l.state === 'checked'))
 const asking = computed(() => ready.value.find((l) => l.questions > 0 && !l.errors && l.kind !== 'tickets'))
+const officeLists = ['villages', 'stations', 'committees', 'people', 'rosters']
+const hasMatters = computed(() => lists.value.some((l) => !officeLists.includes(l.kind)))
 const editable = (l: List) => l.legible && (l.state === 'mapping' || l.state === 'checked')
 
 // Each file goes by itself, so that a wrong one keeps no other out.
@@ -76,7 +78,7 @@ const bring = () => run(async () => {
   emit('brought')
 })
 const out = (l: List) => l.totals?.out.reduce((n, o) => n + o.count, 0) || ''
-const columns = computed<Column<List>[]>(() => [
+const everyColumn = computed<Column<List>[]>(() => [
   { id: 'order', title: '#', text: (l) => lists.value.indexOf(l) + 1 },
   { id: 'file', title: t('import.fileName') },
   { id: 'list', title: t('move.list'), width: '170px' },
@@ -88,6 +90,7 @@ const columns = computed<Column<List>[]>(() => [
   { id: 'state', title: t('list.state') },
   { id: 'do', title: t('admin.do'), actions: true },
 ])
+const columns = computed(() => everyColumn.value.filter((c) => hasMatters.value || !['open', 'ended'].includes(c.id)))
 </script>
 
 <template>
@@ -103,7 +106,10 @@ const columns = computed<Column<List>[]>(() => [
     <p v-for="f in move?.strange" :key="f.file" class="note">{{ f.file }}{{ t('mark.colon') }}{{ f.why }}</p>
     <template v-if="lists.length">
       <DataTable :label="t('move.list')" :columns="columns" :rows="lists" :row-key="(l) => l.id">
-        <template #file="{ row }"><span class="wrap">{{ row.file }} {{ row.sheet }}</span></template>
+        <template #file="{ row }">
+          <span class="wrap">{{ row.file }} {{ row.sheet }}</span>
+          <p v-if="row.second" class="soft small">{{ t(row.kind === 'people' ? 'move.itsContacts' : 'move.itsStations') }}</p>
+        </template>
         <template #list="{ row }">
           <el-select
             v-if="editable(row)"
@@ -143,12 +149,17 @@ const columns = computed<Column<List>[]>(() => [
       </DataTable>
       <p v-if="asking" class="note">{{ t('move.answer', { file: asking.file }) }}</p>
       <p v-else-if="ready.length" class="row">
-        <el-popconfirm :title="t('move.ask')" :confirm-button-text="t('move.bring', { n: ready.length })" width="320" @confirm="bring">
+        <button v-if="!hasMatters" type="button" class="btn main" :disabled="busy" @click="bring">
+          {{ t('move.bring', { n: ready.length }) }}
+        </button>
+        <el-popconfirm
+          v-else :title="t('move.ask')" :confirm-button-text="t('move.bring', { n: ready.length })" width="320" @confirm="bring"
+        >
           <template #reference>
             <button type="button" class="btn main" :disabled="busy">{{ t('move.bring', { n: ready.length }) }}</button>
           </template>
         </el-popconfirm>
-        <span class="soft">{{ t('move.compare') }}</span>
+        <span v-if="hasMatters" class="soft">{{ t('move.compare') }}</span>
       </p>
     </template>
     <FirstPasswords v-if="passwords.length" :people="passwords" />

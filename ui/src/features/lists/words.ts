@@ -58,6 +58,8 @@ export const t = dictionary({
       'Add everything that the other system exported: several files, one ZIP, or a workbook with several lists. They are ' +
       'tried together and nothing is written; import them when the totals agree with the old system.',
   },
+  'move.itsContacts': { zh: '其中的联系人', en: 'Its contacts' },
+  'move.itsStations': { zh: '其中的站所', en: 'Its stations' },
   'move.add': { zh: '添加文件', en: 'Add files' },
   'move.forget': { zh: '清空', en: 'Clear' },
   'move.list': { zh: '清单', en: 'List' },

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-// The one form for a new colleague, and for changing a colleague's name, mobile number and roles.
+// The one form for a new colleague, and for changing one, and for giving a contact a login.
 import { computed, reactive, ref, watch } from 'vue'
 import ChoiceSelect from '../../forms/ChoiceSelect.vue'
 import { useSubmitKey } from '../../forms/submitkey'
@@ -13,7 +13,7 @@ import type { Account } from '../../shared/types'
 import { t } from './words'
 
 type GrantDraft = { role?: string; organisation?: string }
-const props = defineProps<{ account: Account | null }>()
+const props = defineProps<{ account: Account | null; login?: boolean }>()
 const emit = defineEmits<{ done: [Account]; close: [] }>()
 const reference = useReference()
 const session = useSession().session!
@@ -21,6 +21,7 @@ const home = session.grants[0]?.organisation ?? session.box.organisation
 const own = props.account?.id === session.user.id
 const name = ref(props.account?.name ?? '')
 const phone = ref(props.account?.phone ?? '')
+const post = ref(props.account?.post ?? '')
 const grants = reactive<GrantDraft[]>(props.account?.grants.map(({ role, organisation }) => ({ role, organisation })) ?? [{}])
 const errors = ref<Record<string, string>>({})
 const { busy, problem, run } = useTask()
@@ -37,20 +38,26 @@ const unitOf = (g: GrantDraft) => g.organisation || (townshipRoles.includes(g.ro
 // Each role is one word here, so that those which two people added or removed are merged one by one.
 const wordOf = (g: GrantDraft) => `${g.role}@${unitOf(g)}`
 const values = computed({
-  get: () => ({ name: name.value, phone: phone.value, grants: grants.map(wordOf) }),
+  get: () => ({ name: name.value, phone: phone.value, post: post.value, grants: grants.map(wordOf) }),
   set(to) {
     name.value = to.name
     phone.value = to.phone
+    post.value = to.post
     grants.splice(0, grants.length, ...to.grants.map((word) => ({ role: word.split('@')[0], organisation: word.split('@')[1] })))
   },
 })
 const basis = useBasis(values, async () => {
   const stored = (await api.get('/accounts')).items.find((a) => a.id === props.account?.id) ?? props.account!
-  return { name: stored.name, phone: stored.phone ?? '', grants: stored.grants.map(wordOf) }
+  return { name: stored.name, phone: stored.phone ?? '', post: stored.post ?? '', grants: stored.grants.map(wordOf) }
 }, props.account?.version)
 
+const lacksLogin = !props.account || !!props.account.contact
+const asksLogin = ref(props.login)
+const administers = computed(() => !props.account && grants.some((g) => g.role?.endsWith('_admin')))
+const getsLogin = computed(() => lacksLogin && (asksLogin.value || administers.value))
+
 // The user name follows the name until somebody types one.
-const username = ref('')
+const username = ref(props.account?.username ?? '')
 const typedUsername = ref(false)
 let proposing: Promise<void> = Promise.resolve()
 watch(name, (asked) => {
@@ -70,23 +77,26 @@ watch(name, (asked) => {
 function missing(): Record<string, string> {
   if (!name.value.trim()) return { name: t('colleague.needName') }
   if (grants.some((g) => !g.role || !unitOf(g))) return { grants: t('colleague.needRole') }
-  return props.account || username.value ? {} : { username: t('colleague.needUser') }
+  return !getsLogin.value || username.value ? {} : { username: t('colleague.needUser') }
 }
 async function send(): Promise<Account> {
   const wanted = grants.map((g) => ({ role: g.role!, organisation: unitOf(g)! }))
   if (!props.account) {
-    const body = { username: username.value, name: name.value, phone: phone.value || undefined, grants: wanted }
-    return api.post('/accounts', { body, key })
+    const body = { name: name.value, phone: phone.value || undefined, post: post.value || undefined, grants: wanted }
+    return api.post('/accounts', { body: getsLogin.value ? { ...body, username: username.value } : { ...body, contact: true }, key })
   }
   const path = { id: props.account.id }
-  return basis.save(async (version) => {
-    const changed = (field: 'name' | 'phone') => (values.value[field] === basis.base.value[field] ? undefined : values.value[field])
-    const body = { name: changed('name'), phone: changed('phone') }
+  const saved = await basis.save(async (version) => {
+    const changed = (key: 'name' | 'phone' | 'post') => (values.value[key] === basis.base.value[key] ? undefined : values.value[key])
+    const body = {
+      name: changed('name'), phone: changed('phone'), post: changed('post'), username: getsLogin.value ? username.value : undefined,
+    }
     const amended = await api.post('/accounts/{id}/details', { path, body, version })
     // New roles sign the colleague out, so they are sent only if they changed.
     if (same(values.value.grants, basis.base.value.grants)) return amended
     return api.post('/accounts/{id}/grants', { path, body: { grants: wanted }, key, version })
   })
+  return getsLogin.value ? api.post('/accounts/{id}/password', { path }) : saved
 }
 const save = () => run(async () => {
   await proposing
@@ -136,7 +146,15 @@ useSubmitKey(save)
         </div>
         <p v-if="errors.grants" class="error" role="alert">{{ errors.grants }}</p>
       </template>
-      <div v-if="!account" class="field">
+      <div class="field">
+        <label for="colleague-post">{{ t('colleague.post') }}</label>
+        <input id="colleague-post" v-model="post" maxlength="40" autocomplete="off">
+      </div>
+      <label v-if="lacksLogin">
+        <input type="checkbox" :checked="getsLogin" :disabled="administers" @change="asksLogin = !asksLogin">
+        {{ t('colleague.giveLogin') }} <span class="soft small">{{ t('colleague.loginHint') }}</span>
+      </label>
+      <div v-if="getsLogin" class="field">
         <label for="colleague-username">{{ t('sign.user') }}</label>
         <input
           id="colleague-username" v-model="username" maxlength="32" autocomplete="off" required :placeholder="t('colleague.proposed')"

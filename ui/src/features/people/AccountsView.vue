@@ -1,5 +1,5 @@
 <script setup lang="ts">
-// People of the box: accounts, their grants, first passwords.
+// People of the box: contacts, logins, their roles, first passwords.
 import { computed, ref } from 'vue'
 import DataTable from '../../kit/DataTable.vue'
 import EmptyState from '../../kit/EmptyState.vue'
@@ -28,6 +28,7 @@ const session = useSession()
 const { data, problem, trace, load } = useResource(() => api.get('/accounts'))
 const { busy, problem: refused, run } = useTask()
 const editing = ref<Account | 'new' | null>(null)
+const givingLogin = ref<Account | null>(null)
 const asking = ref<{ account: Account; deed: 'password' | 'disable' } | null>(null)
 const signIns = ref<Account | null>(null)
 /** Slips stay until they are closed, because their password cannot be shown again. Only the newest is in view. */
@@ -37,15 +38,16 @@ const word = ref('')
 const sort = ref<Sort>()
 const shown = computed(() => {
   const found = (data.value?.items ?? []).filter((a) =>
-    [a.username, a.name, a.phone, ...a.grants.map((g) => g.role_title + g.organisation_name)].join(' ').includes(word.value.trim()),
+    [a.username, a.name, a.post, a.phone, ...a.grants.map((g) => g.role_title + g.organisation_name)].join(' ').includes(word.value.trim()),
   )
   const by = sort.value?.by === 'name' ? 'name' : 'username'
-  return found.sort((a, b) => a[by].localeCompare(b[by], 'zh') * (sort.value?.descending ? -1 : 1))
+  const loginsFirst = (a: Account, b: Account) => (by === 'name' ? 0 : Number(!!a.contact) - Number(!!b.contact))
+  return found.sort((a, b) => loginsFirst(a, b) || a[by].localeCompare(b[by], 'zh') * (sort.value?.descending ? -1 : 1))
 })
 /** Nobody types the name of the emergency account: it opens with a code from the emergency sheet. */
-const signInName = (a: Account) => (a.username === 'break-glass' ? '' : a.username)
+const signInName = (a: Account) => (a.username === 'break-glass' || a.contact ? '' : a.username)
 const columns = computed<Column<Account>[]>(() => [
-  { id: 'name', title: t('sign.name'), sortable: true, text: (a) => a.name },
+  { id: 'name', title: t('sign.name'), sortable: true },
   { id: 'username', title: t('sign.user'), sortable: true, text: signInName },
   { id: 'phone', title: t('admin.phone') },
   { id: 'grants', title: t('admin.role') },
@@ -54,7 +56,7 @@ const columns = computed<Column<Account>[]>(() => [
 ])
 
 async function saved(a: Account, text = t('colleague.saved', { name: a.name })) {
-  editing.value = null
+  editing.value = givingLogin.value = null
   said.value = a.initial_password ? '' : text
   if (a.initial_password) slips.value = [a, ...slips.value.filter((slip) => slip.id !== a.id)]
   await load()
@@ -68,6 +70,11 @@ const disable = (id: string, cause: boolean) => run(async () => {
   asking.value = null
   await saved(await api.post('/accounts/{id}/disable', { path: { id }, body: { cause } }))
 })
+function rolesOf(a: Account) {
+  const units = new Map<string, string[]>()
+  for (const g of a.grants) units.set(g.role_title, [...(units.get(g.role_title) ?? []), g.organisation_name])
+  return units
+}
 const holdsWork = (a: Account) => a.username !== 'break-glass' && a.grants.some((g) => !g.role.endsWith('_admin'))
 const enable = (id: string) => run(async () => saved(await api.post('/accounts/{id}/enable', { path: { id } })))
 </script>
@@ -100,14 +107,16 @@ const enable = (id: string) => run(async () => saved(await api.post('/accounts/{
       <LoadState v-if="!data" :problem="problem" :trace="trace" :rows="10" @retry="load" />
       <EmptyState v-else-if="!shown.length" :text="t('list.none')" />
       <DataTable v-else v-model:sort="sort" :label="t('admin.accounts')" :columns="columns" :rows="shown" :row-key="(a) => a.id">
+        <template #name="{ row }">{{ row.name }} <p v-if="row.post" class="soft small">{{ row.post }}</p></template>
         <template #phone="{ row }"><span :class="row.phone ? 'num' : 'soft'">{{ row.phone || t('colleague.noPhone') }}</span></template>
         <template #grants="{ row }">
-          <p v-for="g in row.grants" :key="g.role + g.organisation">
-            <b>{{ g.role_title }}</b> <span class="soft">{{ g.organisation_name }}</span>
+          <p v-for="[role, units] in rolesOf(row)" :key="role" class="wrap">
+            <b>{{ role }}</b> <span class="soft">{{ units.join(t('mark.and')) }}</span>
           </p>
         </template>
         <template #state="{ row }">
-          <span v-if="row.status === 'active'" class="green">✓ {{ t('admin.active') }}</span>
+          <span v-if="row.status === 'active' && row.contact" class="soft">{{ t('colleague.contact') }}</span>
+          <span v-else-if="row.status === 'active'" class="green">✓ {{ t('admin.active') }}</span>
           <span v-else class="red">× {{ t('admin.disabled') }}</span>
           <p v-if="row.second_factor" class="soft small">{{ t('colleague.factor') }}</p>
         </template>
@@ -117,9 +126,12 @@ const enable = (id: string) => run(async () => saved(await api.post('/accounts/{
             <button v-else type="button" class="btn small" :disabled="busy" @click="enable(row.id)">{{ t('admin.enable') }}</button>
             <HandOverButton v-if="holdsWork(row)" :from="row.id" small />
             <template v-if="row.status === 'active' && row.id !== session.session?.user.id">
-              <button type="button" class="btn small" @click="asking = { account: row, deed: 'password' }">{{ t('admin.reset') }}</button>
-              <button type="button" class="btn small" :disabled="busy" @click="manage(row, 'unlock')">{{ t('admin.unlock') }}</button>
-              <button type="button" class="btn small" @click="signIns = row">{{ t('colleague.more') }}</button>
+              <button v-if="row.contact" type="button" class="btn small" @click="givingLogin = row">{{ t('colleague.giveLogin') }}</button>
+              <template v-else>
+                <button type="button" class="btn small" @click="asking = { account: row, deed: 'password' }">{{ t('admin.reset') }}</button>
+                <button type="button" class="btn small" :disabled="busy" @click="manage(row, 'unlock')">{{ t('admin.unlock') }}</button>
+                <button type="button" class="btn small" @click="signIns = row">{{ t('colleague.more') }}</button>
+              </template>
               <button type="button" class="btn small danger" @click="asking = { account: row, deed: 'disable' }">
                 {{ t('admin.disable') }}
               </button>
@@ -141,6 +153,7 @@ const enable = (id: string) => run(async () => saved(await api.post('/accounts/{
     </section>
   </div>
   <AccountDialog v-if="editing" :account="editing === 'new' ? null : editing" @done="saved" @close="editing = null" />
+  <AccountDialog v-if="givingLogin" :account="givingLogin" login @done="saved" @close="givingLogin = null" />
   <ModalDialog v-if="signIns" :title="t('colleague.moreOf', { name: signIns.name })" @close="signIns = null">
     <div class="stack">
       <p>{{ t('colleague.signOutHint') }}</p>

@@ -5,6 +5,10 @@ export const t = dictionary({
   'admin.phone': { zh: '手机', en: 'Phone' },
   'admin.role': { zh: '角色', en: 'Role' },
   'colleague.add': { zh: '添加同事', en: 'Add a colleague' },
+  'colleague.post': { zh: '职务', en: 'Post' },
+  'colleague.contact': { zh: '未开通账号', en: 'No login' },
+  'colleague.giveLogin': { zh: '开通账号', en: 'Give a login' },
+  'colleague.loginHint': { zh: '不开通也在通讯录里，也能排班', en: 'Without one, they are still a contact and can be on the roster' },
   'colleague.edit': { zh: '修改', en: 'Change' },
   'colleague.change': { zh: '修改：{name}', en: 'Change {name}' },
   'colleague.saved': { zh: '已保存：{name}', en: 'Saved: {name}' },
@@ -70,8 +74,8 @@ export const t = dictionary({
   'admin.disable': { zh: '停用', en: 'Disable' },
   'admin.enable': { zh: '启用', en: 'Enable' },
   'admin.accountsHint': {
-    zh: '账号由安全管理员建立和授权；初始密码只显示一次',
-    en: 'Accounts are made and granted by the security administrator; a first password is shown once',
+    zh: '添加的人先进通讯录；谁要登录，再给谁开通账号',
+    en: 'People are contacts first. Give a login to those who need to sign in',
   },
   'admin.disableAsk': {
     zh: '停用 {name} 的账号？在断网机器上还没送到县里的办理，离任停用的仍然有效，违规停用的不算数，由负责人另行处理。',

@@ -195,7 +195,8 @@ const exportList = () => run(async () => {
         :row-name="(e) => t('bulk.pick', { what: e.title })"
       >
         <template v-for="c in columns" :key="c.id" #[c.id]="{ row }">
-          <RouterLink v-if="c.id === first" :to="`/r/${row.id}`" class="name" data-stop>{{ c.text?.(row) }}</RouterLink>
+          <b v-if="c.id === first && row.implied">{{ c.text?.(row) }}</b>
+          <RouterLink v-else-if="c.id === first" :to="`/r/${row.id}`" class="name" data-stop>{{ c.text?.(row) }}</RouterLink>
           <a v-else-if="c.id === 'phone' && c.text?.(row)" class="num" :href="`tel:${c.text(row)}`">{{ c.text(row) }}</a>
           <b v-else-if="c.id === '_lookBy' && (row.twin || row.late)" class="amber">▲ {{ t(row.twin ? 'twin' : 'late') }}</b>
           <span v-else class="two-lines" :title="String(c.text?.(row) ?? '')">{{ c.text?.(row) }}</span>

@@ -10,9 +10,10 @@ import { optionText, useReference } from '../../shared/stores/reference'
 import { useSession } from '../../shared/stores/session'
 import HandOverDialog from '../../shared/succession/HandOverDialog.vue'
 import type { Organisation } from '../../shared/types'
+import { officialCode } from './officialCode'
 import { t, type Key } from './words'
 
-const props = defineProps<{ organisation?: Organisation; parent?: string }>()
+const props = defineProps<{ organisation?: Organisation; level?: string; parent?: string }>()
 const emit = defineEmits<{ done: [code: string]; close: [] }>()
 const box = useSession().session!.box
 const degree = 1e6 // the server counts millionths
@@ -22,7 +23,7 @@ const old = props.organisation
 const shown = (n?: number) => (n ? String(n / degree) : '')
 const formOf = (o?: Organisation) => ({
   code: o?.code ?? '',
-  level: (o?.level ?? 'station') as (typeof levels)[number],
+  level: (o?.level ?? props.level ?? 'station') as (typeof levels)[number],
   name: o?.name ?? '',
   abbr: o?.abbr ?? '',
   phone: o?.phone ?? '',
@@ -50,7 +51,13 @@ const { busy, problem, run } = useTask()
 const key = newKey()
 const parents = computed(() => reference.orgChoices().filter((c) => c.value !== old?.code))
 const millionths = (s: string) => Math.round(Number(s) * degree)
-const placed = computed(() => !!form.value.lng.trim() && !!form.value.lat.trim())
+const placed = computed(() => !!form.value.lng.trim() || !!form.value.lat.trim() || !!old?.lng)
+const isDegrees = (s: string) => /^\d{1,3}(\.\d+)?$/.test(s.trim())
+// The township is the wrong parent for a grid, so it is not proposed for one.
+watch(() => form.value.level, (level, before) => {
+  if (level === 'grid' && form.value.parent === box.organisation) form.value.parent = ''
+  if (before === 'grid') form.value.parent = box.organisation
+})
 
 const committee = computed(() => form.value.level === 'committee')
 const year = new Date().getFullYear()
@@ -70,8 +77,7 @@ function changed(): Record<string, unknown> {
   const [f, was] = [form.value, basis.base.value]
   const fields: Record<string, unknown> = {}
   for (const k of ['name', 'abbr', 'phone', 'parent'] as const) if (f[k].trim() !== was[k]) fields[k] = f[k].trim()
-  if (placed.value && (f.lng !== was.lng || f.lat !== was.lat))
-    fields.point = { lng: millionths(f.lng), lat: millionths(f.lat) }
+  if (f.lng !== was.lng || f.lat !== was.lat) fields.point = { lng: millionths(f.lng), lat: millionths(f.lat) }
   return fields
 }
 const create = async () => {
@@ -98,7 +104,10 @@ const attempt = (what: () => Promise<unknown>) =>
   })
 const amend = () =>
   basis.save((version) => step('amend', { seen: version.value, fields: changed(), inputs: reason.value ? { reason: reason.value } : {} }))
-const save = () => attempt(old ? amend : create)
+function save() {
+  if (placed.value && ![form.value.lng, form.value.lat].every(isDegrees)) errors.value = { point: t('org.needPoint') }
+  else void attempt(old ? amend : create)
+}
 const reopen = () => attempt(() => step('restore', { inputs: { reason: reason.value } }))
 const handover = ref<'' | 'open' | 'done'>('')
 /** The form begins anew only after the result of a handover has been read. */
@@ -111,7 +120,7 @@ function endHandover() {
 <template>
   <section class="card">
     <div class="row">
-      <h2 class="grow">{{ old ? old.name : t('org.new') }} <span class="soft num">{{ old?.code }}</span></h2>
+      <h2 class="grow">{{ old ? old.name : t('org.new') }} <span class="soft num">{{ officialCode(old) }}</span></h2>
       <span v-if="old?.closed" class="tag amber">{{ t('org.closed') }}</span>
       <button type="button" class="btn link" :aria-label="t('common.cancel')" @click="emit('close')">×</button>
     </div>

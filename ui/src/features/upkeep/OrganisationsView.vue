@@ -11,6 +11,7 @@ import { useTask } from '../../shared/resource'
 import { useReference } from '../../shared/stores/reference'
 import { useSession } from '../../shared/stores/session'
 import type { DivisionCounts, Organisation } from '../../shared/types'
+import { officialCode } from './officialCode'
 import OrganisationForm from './OrganisationForm.vue'
 import { t, type Key } from './words'
 
@@ -25,6 +26,8 @@ const home = useSession().session!.box.organisation
 /** editing is the organisation in the form, unless a new one is made there. */
 const editing = ref<Organisation | null>(null)
 const making = ref(false)
+/** last is the unit that was made last. The next one begins with its level and parent. */
+const last = ref<Organisation>()
 const saves = ref(0) // the form begins anew with each
 function open(o: Organisation) {
   making.value = false
@@ -35,9 +38,10 @@ function make() {
   editing.value = null
 }
 function saved(code: string) {
-  making.value = false
   saves.value++
   editing.value = reference.organisations.find((o) => o.code === code) ?? null
+  if (making.value) last.value = editing.value ?? undefined
+  making.value = false
   done.value = t('org.saved', { name: reference.orgName(code) })
 }
 
@@ -145,7 +149,7 @@ const importList = () => run(async () => {
           <span class="node">
             <b :class="{ closed: data.closed }">{{ data.name }}</b> <span class="soft small">
               {{ t(`level.${data.level}` as Key) }}
-            </span> <span class="soft small num">{{ data.code }}</span>
+            </span> <span class="soft small num">{{ officialCode(data) }}</span>
           </span>
         </template>
       </el-tree>
@@ -158,7 +162,9 @@ const importList = () => run(async () => {
       @done="saved"
       @close="editing = null"
     />
-    <OrganisationForm v-else-if="making" class="beside" :parent="home" @done="saved" @close="making = false" />
+    <OrganisationForm
+      v-else-if="making" class="beside" :level="last?.level" :parent="last?.parent ?? home" @done="saved" @close="making = false"
+    />
     <p v-else class="card soft beside">{{ t('org.pick') }}</p>
   </div>
 </template>

@@ -149,6 +149,7 @@ export const t = dictionary({
   'org.abbrHint': { zh: '案件编号以它开头：{abbr}人调〔{year}〕0001号', en: 'Case numbers begin with it: {abbr}人调〔{year}〕0001号' },
   'org.abbr': { zh: '简称（用于编号）', en: 'Short name (for numbers)' },
   'org.parent': { zh: '上级', en: 'Parent' },
+  'org.needPoint': { zh: '经度和纬度要一起填，只写数字，如 120.3912', en: 'Give both longitude and latitude as plain numbers, such as 120.3912.' },
   'org.lng': { zh: '中心点经度', en: 'Longitude of its centre' },
   'org.lat': { zh: '中心点纬度', en: 'Latitude of its centre' },
   'org.reason': { zh: '变更原因', en: 'Reason' },
