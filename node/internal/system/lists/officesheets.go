@@ -50,9 +50,12 @@ func personColumns(header []string) (people []personColumn) {
 		if m != nil && !phoneHeading.MatchString(heading[strings.LastIndexByte(heading, '/')+1:]) ||
 			m != nil && !slices.ContainsFunc(people, func(p personColumn) bool { return p.post == m[1] }) {
 			people = append(people, personColumn{m[1], i, -1})
-			continue
 		}
-		if !phoneHeading.MatchString(heading) || unitsOwnPhone.MatchString(heading) {
+	}
+	for i, heading := range header {
+		heading = plainHeading(heading)
+		isName := slices.ContainsFunc(people, func(p personColumn) bool { return p.name == i })
+		if isName || !phoneHeading.MatchString(heading) || unitsOwnPhone.MatchString(heading) {
 			continue
 		}
 		whose := strings.Trim(heading[:phoneHeading.FindStringIndex(heading)[0]], "/联系的")

@@ -145,7 +145,7 @@ func TestOtherOfficesSheets(t *testing.T) {
 	t.Parallel()
 	for name, c := range map[string]struct{ files, want []string }{
 		"numbers behind names, and two secretaries of one name": {
-			[]string{"村名,村支书及电话,主任,主任手机,包村领导\n甲溪村,张伟 13900000001,空缺,,刘洋（13900000009）\n乙溪村,张伟,王芳,13900000003,刘洋、何平\n"},
+			[]string{"村名,村支书及电话,主任手机,主任,包村领导\n甲溪村,张伟 13900000001,,空缺,刘洋（13900000009）\n乙溪村,张伟,13900000003,王芳,刘洋、何平\n"},
 			[]string{"何平   leader@乙溪村 leader@枫桥镇", "刘洋 13900000009  leader@乙溪村 leader@枫桥镇 leader@甲溪村",
 				"张伟  村支书 village_cadre@乙溪村", "张伟 13900000001 村支书 village_cadre@甲溪村", "王芳 13900000003 主任 village_cadre@乙溪村"}},
 		"stations and staff in one sheet, with a committee and one login": {
