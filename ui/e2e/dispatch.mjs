@@ -121,7 +121,7 @@ export default async function ({ url, context, signIn, test }) {
     const asked = { kind: 'event', fields: { title: '路灯' } }
     await until('the box has learned', async () => (await api('POST', '/registers/proposals/draft', asked)).body.learned)
     const learned = duty.getByRole('region', { name: '参考以往事项' })
-    // No word of the responsibility list stands in this subject.
+    // No word of the township's own responsibilities stands in this subject.
     await begin('乐山村老人要代办社保卡，13905850666')
     await duty.locator('.el-form-item', { hasText: '摘自事由' }).getByText('乐山村').waitFor()
     assert(await duty.inputValue('#f-reporter_phone') === '13905850666', 'the telephone was not picked out')
@@ -147,6 +147,20 @@ export default async function ({ url, context, signIn, test }) {
     await look(duty, 'arrived-learned')
     await accessible(duty, 'proposals for a matter that arrived')
     assert((await get(id)).fields.type.v === '05', 'the type was not corrected')
+  })
+
+  await test('the words of a call bring its topic, which the desk corrects on its page', async () => {
+    await begin('祠堂前那盏灯坏了')
+    await duty.locator('#intake .topic').getByText('路灯').waitFor()
+    await duty.locator('.units .btn').first().waitFor()
+    await look(duty, 'call-topic')
+    await duty.keyboard.press('Alt+1')
+    await duty.waitForURL(/\/app\/r\//)
+    await duty.getByRole('button', { name: '更正小类' }).click()
+    await choose(duty, 'f-topic', '供电')
+    await duty.keyboard.press('Control+Enter')
+    await duty.locator('.card.topic').getByText('供电').waitFor()
+    await look(duty, 'matter-topic')
   })
 
   await test('the everyday kinds come first, and 网络问政 is a source that keeps its deadlines', async () => {

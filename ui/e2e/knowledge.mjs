@@ -90,20 +90,21 @@ export default async function ({ url, context, signIn, test }) {
     await mediator.getByText(/第二编 物权 · 第七章 相邻关系/).first().waitFor()
   })
 
-  await test('an item of the responsibility template is checked and adopted in one form', async () => {
+  await test('a shipped responsibility is in use, is changed in one form, and is turned off with one click', async () => {
     const duty = await open('duty', '/app/registers?register=duty_item')
-    await duty.locator('.templates summary').click()
-    await duty.getByRole('heading', { level: 1 }).scrollIntoViewIfNeeded()
-    await accessible(duty, 'the templates of a register')
-    await look(duty, 'knowledge-templates')
-    const adopt = duty.getByRole('button', { name: '核对并采用 婚姻家庭纠纷' })
+    const row = (title) => duty.locator('.shipped tr', { hasText: title })
+    await row('法律咨询').getByText('枫桥司法所').waitFor()
+    await accessible(duty, 'the shipped responsibilities')
     const hands = await effort(duty)
-    await hands.click(adopt)
+    await hands.click(duty.getByRole('button', { name: '修改 法律咨询' }))
     await duty.locator('dialog').getByText('枫桥司法所').first().waitFor()
     await hands.press('Control+Enter')
-    await duty.locator('.register').getByRole('link', { name: '婚姻家庭纠纷' }).waitFor()
-    await until('the template is not offered again', async () => !(await adopt.count()))
-    await hands.atMost('adopt a responsibility', { forms: 1, clicks: 1 })
+    await duty.locator('.register').getByRole('link', { name: '法律咨询' }).waitFor()
+    await row('法律咨询').getByText('按本单位的同名条目').waitFor()
+    await hands.click(duty.getByRole('button', { name: '停用 快递' }))
+    await row('快递').getByText('已停用').waitFor()
+    await hands.atMost('change one responsibility and turn off another', { forms: 1, clicks: 2 })
+    await look(duty, 'knowledge-duties')
   })
 
   await test('a typical case calls the parties 甲 and 乙, and its approver is told that names may remain', async () => {

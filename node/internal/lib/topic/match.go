@@ -32,12 +32,15 @@ type vocabulary struct {
 	rules   map[string][]*rule // by each of their words
 	// owners has the telling words and their topics. No other topic finds a shorter word inside one.
 	owners map[string]int
+	// uses counts for each character how many words of each topic have it.
+	uses map[rune]map[int]int
 }
 
 const nobody = -1 // owns the misleading words
 
 var prepared = sync.OnceValue(func() *vocabulary {
-	v := &vocabulary{byFirst: map[rune][][]rune{}, rules: map[string][]*rule{}, owners: map[string]int{}}
+	v := &vocabulary{byFirst: map[rune][][]rune{}, rules: map[string][]*rule{}, owners: map[string]int{},
+		uses: map[rune]map[int]int{}}
 	words := strings.Fields(list().Misleading)
 	for _, word := range words {
 		v.owners[word] = nobody
@@ -45,6 +48,7 @@ var prepared = sync.OnceValue(func() *vocabulary {
 	for i, t := range All() {
 		own := append(v.add(i, telling, t.Tells), v.add(i, hinting, t.Hints)...)
 		v.addHalves(i, own)
+		v.addCharacters(i, own)
 		words = append(words, own...)
 	}
 	slices.Sort(words)
@@ -81,6 +85,34 @@ func (v *vocabulary) addHalves(topic int, words []string) {
 			v.rules[word] = append(v.rules[word], &rule{topic: topic, weight: halfPair})
 		}
 	}
+}
+
+func (v *vocabulary) addCharacters(topic int, words []string) {
+	for _, c := range strings.Join(slices.Compact(slices.Sorted(slices.Values(words))), "") {
+		if v.uses[c] == nil {
+			v.uses[c] = map[int]int{}
+		}
+		v.uses[c][topic]++
+	}
+}
+
+// leaning returns how typical the characters of a text are of each topic. Callers use words that no list has,
+// but a character such as 租 or 灌 keeps its meaning in them.
+func (v *vocabulary) leaning(text []rune) []int {
+	shares := make([]int, len(All()))
+	for _, c := range slices.Compact(slices.Sorted(slices.Values(text))) {
+		all := 2 // A character that a single word has says little.
+		for _, n := range v.uses[c] {
+			all += n
+		}
+		for topic, n := range v.uses[c] {
+			shares[topic] += 100 * n * n / (all * all)
+		}
+	}
+	for topic := range shares {
+		shares[topic] = shares[topic] * telling / 100
+	}
+	return shares
 }
 
 // hit is a word in a text.
@@ -157,7 +189,7 @@ func (r *rule) weigh(text []rune, h hit, near []hit) (best evidence) {
 // Match is the topic of a text.
 type Match struct {
 	*Topic
-	Words string // those of the text that speak most for it; empty for Other
+	Words string // those of the text that speak most for it, if any
 	Weak  bool   // hardly more than one hint speaks for it
 }
 
@@ -167,12 +199,14 @@ func Of(title, description, village string) Match {
 	v, all := prepared(), All()
 	counted := map[*rule]int{}
 	scores, best := make([]int, len(all)), make([]evidence, len(all))
+	var whole []rune
 	for part, said := range []string{title, description} {
 		if village != "" {
 			said = strings.ReplaceAll(said, village, "村")
 		}
 		text := []rune(strings.ToLower(said))
 		text = text[:min(len(text), mostRead)]
+		whole = append(whole, text...)
 		hits := v.hitsIn(text)
 		for i, h := range hits {
 			for _, r := range v.rules[h.word] {
@@ -196,9 +230,16 @@ func Of(title, description, village string) Match {
 			}
 		}
 	}
+	byWords := slices.Clone(scores)
+	for at, leaning := range v.leaning(whole) {
+		scores[at] += leaning
+		if byWords[at] == 0 && leaning < farPair || all[at].Type == typeEmergency && best[at].weight < telling {
+			scores[at] = 0 // Nothing is called an emergency on a hint.
+		}
+	}
 	if most := slices.Max(scores); most >= hinting {
 		at := slices.Index(scores, most)
-		return Match{all[at], best[at].words, most < farPair}
+		return Match{all[at], best[at].words, byWords[at] < farPair}
 	}
 	return Match{Topic: ByCode(Other)}
 }

@@ -59,7 +59,7 @@ func TestTheReasonIsTakenFromTheText(t *testing.T) {
 		}
 		got := Of("", string(text), "")
 		for part := range strings.SplitSeq(got.Words, "…") {
-			if !strings.Contains(string(text), part) || (part == "") != (got.Code == Other) {
+			if !strings.Contains(string(text), part) || part != "" && got.Code == Other {
 				t.Fatalf("%s gives %s for %q", string(text), got.ZH, got.Words)
 			}
 		}
