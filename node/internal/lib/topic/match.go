@@ -193,7 +193,7 @@ type Match struct {
 	Weak  bool   // hardly more than one hint speaks for it
 }
 
-// Of returns the topic for which the words of an event speak most. Those of the title count more, and those of an emergency double.
+// Of returns the topic for which the words of an event speak most. Those of the title count more, and those of an emergency most.
 // The name of the event's village is left out, since it may hold a word such as 桥.
 func Of(title, description, village string) Match {
 	v, all := prepared(), All()
@@ -218,7 +218,7 @@ func Of(title, description, village string) Match {
 					found.weight += found.weight / 2
 				}
 				if all[r.topic].Type == typeEmergency && found.weight >= telling {
-					found.weight *= 2
+					found.weight *= 3
 				}
 				if found.weight > counted[r] { // A rule counts once.
 					scores[r.topic] += found.weight - counted[r]
