@@ -74,7 +74,7 @@ export function groupFacts(kind: Kind, values: Record<string, Value>): Facts {
   const out: Facts = { single: [], groups: [], documents: {} }
   const orderOf = orderer(kind)
   const paths = Object.keys(values)
-    .filter((p) => !['title', 'topic'].includes(p) && !p.startsWith('point/') && !ofEntry(kind, p)).sort(orderOf)
+    .filter((p) => p !== 'title' && fieldAt(kind, p)?.table !== 'event_topic' && !p.startsWith('point/') && !ofEntry(kind, p)).sort(orderOf)
   for (const path of paths) {
     const [head, second, third] = path.split('/')
     const fact = factOf(kind, path, values[path])

@@ -56,7 +56,7 @@ func TestDispatchProposals(t *testing.T) {
 		{"街上有人持刀", "normal", "03", []string{"派出所"}},
 		{"钱芳被老公打了，躲在娘家", "normal", "03", []string{"派出所"}},
 		{"酒后把七岁儿子打得浑身是伤", "normal", "03", []string{"派出所"}},
-		{"隔壁在打孩子", "normal", "03", []string{"派出所", "司法所"}},
+		{"隔壁在打孩子", "normal", "03", []string{"派出所"}},
 		{"阿婆被儿媳虐待", "normal", "03", []string{"派出所"}},
 		{"前夫天天跟踪她", "normal", "03", []string{"派出所"}},
 		{"留守儿童需要书包", "normal", "01", nil},

@@ -105,6 +105,9 @@ func (l responsibilities) withShippedUnits(v *view.Viewer, m matched, items []Pr
 	if endangered := m.cry || m.grave() && danger.In(m.text); endangered && t.Type != typeEmergency && t.Type != typePublicOrder {
 		return items // An everyday topic does not say who can help.
 	}
+	if m.abuse && t.Type == typeDispute {
+		return items // Abuse is not for mediation.
+	}
 	units := slices.DeleteFunc(l.units(t, m.record.Text(domain.FieldVillage)), func(code string) bool { return m.unfit(v.Policy, code) })
 	for i, code := range units {
 		item := Proposal{Title: v.Say(t.ZH, t.EN), Reason: v.Say("也可能归其办理", "it may also be theirs"), Unsure: true,

@@ -24,7 +24,7 @@ var unversioned = map[string][]string{
 		"trySignIn", "previewSignals", "mapTickets", "readWindowStick"},
 	"it states one choice and carries no other value along": {"disableAccount", "switchCountySyslog", "switchCountyBaseMap",
 		"switchCountyClock", "switchCountyGateway", "switchCountySignIn", "switchCountyWindow", "setCountyVote", "raiseLevel",
-		"removeCountyBox", "moveCountySeat", "switchDisplay", "muteDisplay", "chooseMoveInList"},
+		"removeCountyBox", "moveCountySeat", "switchDisplay", "muteDisplay", "switchShippedDuty", "chooseMoveInList"},
 	"it brings a file, which no page filled in":     {"setBaseMap", "importOutlines", "importDivisions", "stageUpgrade", "putImportFiles"},
 	"it is one person's own":                        {"saveDraft", "sharePosition", "putOffInboxRows", "saveView", "lockSession"},
 	"it prepares an import, and stores nothing yet": {"mapImport", "confirmWaitingDossier"},

@@ -6,12 +6,13 @@ import type { Action, Field, Kind, RecordView } from '../types'
 /** A register entry or a notice is read for its values, and a matter for its history. */
 export const isMatterKind = (kind?: Kind) => ['event', 'mediation', 'petition'].includes(kind?.family ?? '')
 
-const notAmended = ['receipt', 'followed', 'topic'] // The box keeps the first two, and the topic has a step of its own.
+const keptByBox = ['receipt', 'followed']
 const ofOutcome = ['method', 'solved', 'informed', 'rating', 'rating_text']
 export const keyOf = (path: string) => path.split('/')[0]
 
 export const correctable = (kind: Kind, record: RecordView, amend: Action): Field[] =>
-  kind.fields.filter((f) => f.type !== 'point' && !notAmended.includes(f.key) && !amend.locked?.includes(f.key))
+  kind.fields.filter((f) => f.type !== 'point' && !keptByBox.includes(f.key) && !amend.locked?.includes(f.key))
+    .filter((f) => f.table !== 'event_topic') // It has a step of its own.
     .filter(fits(kind, valuesOf(record.fields)))
 
 /** The empty ones among the fields. While a matter is open, its outcome and what a later step requires are left to the steps. */
