@@ -39,9 +39,11 @@ type ListFilter struct {
 
 // ListQuery asks for a list in an order.
 type ListQuery struct {
-	Filter     ListFilter `json:"filter"`
-	Sort       string     `json:"sort,omitempty" enum:"number,title,kind,type,topic,source,urgency,town,village,holder,state,due,created,changed"`
-	Descending bool       `json:"descending,omitempty"`
+	Filter ListFilter `json:"filter"`
+	// Sort names a column.
+	Sort string `json:"sort,omitempty" enum:"number,title,kind,type,topic,source,urgency,town,village,holder,state,due,created,changed"`
+
+	Descending bool `json:"descending,omitempty"`
 	// Quick stops after 200 matters, so that a page can show them while it asks for the rest.
 	Quick bool `json:"quick,omitempty"`
 	// Places asks where each matter is, for a map.
