@@ -37,8 +37,9 @@ export function menuOf(who: Who): Place[] {
   const links = [workbenchPage, ...ownPages, ...ownLinks(), ...pages, ...featureLinks()]
     .filter((link) => link.may?.(who) ?? true)
     .sort((a, b) => (a.order ?? 0) - (b.order ?? 0))
-  const entryOf = (link: Link): Entry =>
-    ({ to: addressOf(link, who), text: say(link.title), initials: link.initials, also: link.also, count: link.count?.(), partOf: link.partOf })
+  const entryOf = (link: Link): Entry => ({
+    to: addressOf(link, who), text: say(link.title), initials: link.initials, also: link.also, count: link.count?.(), partOf: link.partOf,
+  })
   return ids.flatMap((id) => {
     const here = links.filter((link) => link.at.find((place) => ids.includes(place)) === id)
     const listed = here.filter((link) => !link.unlisted)

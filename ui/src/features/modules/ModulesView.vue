@@ -29,7 +29,7 @@ function addressOf(id: string): string | undefined {
 /** A register that a township made itself is always shown. */
 const rows = computed(() => (data.value?.items ?? []).filter(({ id }) => !id.includes('/')).map((module) => {
   const kind = reference.kind(module.id)
-  const register = !!kind?.columns?.length
+  const register = kind?.family === 'register' && !!kind.columns?.length
   const name = register ? say(kind.title) : t(`name.${module.id}` as Key)
   return { ...module, register, name, purpose: t(`purpose.${module.id}` as Key), to: addressOf(module.id) }
 }))
