@@ -121,7 +121,7 @@ var owners = map[string][]string{
 	"github.com/prometheus":         {"node/internal/host/httpapi", "node/internal/host/window"},
 	"github.com/swaggest":           {"node/internal/host/httpapi"},
 	"github.com/santhosh-tekuri":    {"node/internal/host/httpapi"},
-	"github.com/goccy/go-yaml":      {"node/internal/core/catalog", "node/unstable/demo"},
+	"github.com/goccy/go-yaml":      {"node/internal/core/catalog", "node/internal/lib/topic", "node/unstable/demo"},
 	"golang.org/x/crypto/argon2":    {"node/internal/lib/passwords"},
 	"github.com/klauspost/compress": {"backup", "cluster/internal/link", "packaging/released"},
 	"github.com/beevik/ntp":         {"node/internal/core/timesource"},

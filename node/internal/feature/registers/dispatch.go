@@ -123,14 +123,16 @@ func (l responsibilities) withConflictUnits(viewer *view.Viewer, m matched, item
 
 // withLearnedUnits adds the units that similar matters went to. One that is sure comes first. The others follow
 // what the list of responsibilities finds by words, and precede what it finds by the type alone.
+// The likeliest also precedes the shipped list, which does not know the township.
 func withLearnedUnits(viewer *view.Viewer, m matched, items []Proposal) []Proposal {
 	if m.learned == nil {
 		return items
 	}
-	for _, unit := range m.learned.Units.Choices {
+	for place, unit := range m.learned.Units.Choices {
 		item := Proposal{Title: unit.Text, Reason: viewer.Say("以往相似事项交此办理", "similar matters went there"),
 			Values: map[string]any{askedUnit: unit.Value}, Unsure: !unit.Sure, fits: wordFits}
-		at := slices.IndexFunc(items, func(x Proposal) bool { return x.fits < wordFits })
+		beatsShipped := place == 0 && !m.grave()
+		at := slices.IndexFunc(items, func(x Proposal) bool { return x.fits < wordFits || x.shipped && beatsShipped })
 		if at < 0 {
 			at = len(items)
 		}

@@ -117,7 +117,7 @@ func (l responsibilities) withShippedUnits(v *view.Viewer, m matched, items []Pr
 			item.Reason = m.topicReason(v)
 		}
 		if i == 0 && !m.topic.Weak {
-			item.Unsure, item.byWords, item.fits = false, true, wordFits
+			item.Unsure, item.byWords, item.shipped, item.fits = false, true, true, wordFits
 			at = slices.IndexFunc(append(items, Proposal{}), func(other Proposal) bool { return !other.byWords })
 		}
 		items = slices.Insert(items, at, item)

@@ -34,6 +34,7 @@ type Proposal struct {
 	Unsure bool           `json:"unsure,omitempty"` // too little speaks for it to preselect it
 
 	byWords    bool // A keyword of the entry occurs in the matter.
+	shipped    bool // It comes from the shipped list.
 	fits, load int
 	distance   int // among equals: 0 can be assigned, 1 has no login, 2 works in another township
 }
