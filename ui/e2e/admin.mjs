@@ -69,6 +69,17 @@ export default async function ({ url, context, signIn, test }) {
     for (const day of ['2089-12-31 off 元旦', '2090-03-01 off', '2090-03-08 off', '2090-10-02 off 国庆节']) assert(days.includes(day), day)
   })
 
+  await test('a deadline is set in a form, and stands after a reload', async () => {
+    const page = await signIn(await context(), 'sysadmin', '/app/admin/deadlines')
+    const limit = page.locator('[id="limit-event_handle/default"]')
+    await limit.fill('7')
+    await page.getByRole('button', { name: '保存时限' }).click()
+    await page.getByText('已保存，适用于此后登记的事项').waitFor()
+    await page.reload()
+    await page.getByText('默认 5 个工作日').waitFor()
+    assert(await limit.inputValue() === '7', 'the limit was not kept')
+  })
+
   await test('a wrong kind is refused with its line; a right one is adopted, and used on a page that was open', async () => {
     const grid = await signIn(await context({ viewport: { width: 390, height: 844 } }), 'grid', '/m#new')
     await grid.fill('#f-title', '写到一半')
