@@ -200,7 +200,7 @@ func TestBoxMakesTheCodeOfAUnit(t *testing.T) {
 	var codes []string
 	for _, admin.Key = range []string{"one", "one", "two"} {
 		o, err := b.Features.MasterData.CreateOrganisation(t.Context(), admin,
-			api.OrganisationInput{Name: "农技站", Level: "station", Parent: township})
+			api.OrganisationInput{Name: "农技站" + admin.Key, Level: "station", Parent: township})
 		if err != nil || !strings.HasPrefix(o.Code, township+"-") {
 			t.Fatal(o, err)
 		}
