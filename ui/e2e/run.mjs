@@ -23,7 +23,7 @@ import { assert } from './kit.mjs'
 const allWalks = [
   'wall', 'look', 'desk', 'disputes', 'county', 'field', 'night', 'browsers', 'duty', 'outbox',
   'registers', 'admin', 'window', 'outside', 'door', 'traces', 'setup', 'examples', 'erase', 'exports', 'figures', 'report', 'film',
-  'flood', 'newcounty',
+  'flood', 'newcounty', 'firsthour',
   'signin', 'inbox', 'menu', 'audit', 'list', 'conversation', 'dispatch', 'staff', 'tickets', 'manual',
   'citizens', 'weather', 'conversion', 'settle', 'workers', 'knowledge', 'papers', 'personal', 'dossiers', 'watched',
 ]

@@ -4,7 +4,7 @@ import { assert, person } from './kit.mjs'
 import { look } from './picture.mjs'
 
 /** Computes what an authenticator app shows (RFC 6238), so many seconds from now. */
-function appCode(secret, seconds = 0) {
+export function appCode(secret, seconds = 0) {
   const bits = [...secret].map((c) => 'ABCDEFGHIJKLMNOPQRSTUVWXYZ234567'.indexOf(c).toString(2).padStart(5, '0')).join('')
   const key = Buffer.from(bits.match(/.{8}/g).map((byte) => parseInt(byte, 2)))
   const period = Buffer.alloc(8)
