@@ -39,7 +39,8 @@ func TestFoundingWithASoleAdministrator(t *testing.T) {
 	if err := b.CheckSetup(api.SetupCheck{Code: "WRONG"}); !errors.Is(err, errs.ErrSetupCode) {
 		t.Errorf("a wrong code: %v", err)
 	}
-	if err := b.CheckSetup(api.SetupCheck{Code: in.Code, Organisation: "3306811", Name: in.Name}); !fixture.RefusedAs(err, "organisation: bad_code") {
+	short := api.SetupCheck{Code: in.Code, Organisation: "3306811", Name: in.Name}
+	if err := b.CheckSetup(short); !fixture.RefusedAs(err, "organisation: bad_code") {
 		t.Errorf("a short division code: %v", err)
 	}
 	fixture.Must(t, b.CheckSetup(api.SetupCheck{Code: in.Code, Organisation: township, Name: in.Name, TimeSource: "own"}))

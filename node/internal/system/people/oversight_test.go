@@ -98,7 +98,8 @@ func TestASoleAdministratorIsOnePerson(t *testing.T) {
 	fixture.Must(t, err)
 	leader := api.Credentials{Username: "director", Password: password}
 	fixture.Must(t, accounts.Countersign(ctx, sole, leader, from, "county_code", ""))
-	if err := accounts.Countersign(ctx, b.Admin(domain.RoleSystemAdmin), leader, from, "county_code", ""); !errors.Is(err, errs.ErrCountersign) {
+	err = accounts.Countersign(ctx, b.Admin(domain.RoleSystemAdmin), leader, from, "county_code", "")
+	if !errors.Is(err, errs.ErrCountersign) {
 		t.Errorf("a leader in place of the security administrator of three: %v", err)
 	}
 }

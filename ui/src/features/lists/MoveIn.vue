@@ -15,6 +15,7 @@ import FirstPasswords from './FirstPasswords.vue'
 import { t, type Key } from './words'
 
 type List = MoveIn['lists'][number]
+defineProps<{ bare?: boolean }>() // The page itself says what to upload.
 const emit = defineEmits<{ brought: [] }>()
 const { data: move } = useResource(() => api.get('/movein'))
 const check = async () => { move.value = await api.post('/movein/check') }
@@ -95,10 +96,12 @@ const columns = computed(() => everyColumn.value.filter((c) => hasMatters.value 
 
 <template>
   <section class="card move" :aria-label="t('move.title')">
-    <h2>{{ t('move.title') }}</h2>
-    <p class="soft">{{ t('move.hint') }}</p>
+    <template v-if="!bare">
+      <h2>{{ t('move.title') }}</h2>
+      <p class="soft">{{ t('move.hint') }}</p>
+    </template>
     <div class="row">
-      <FilePick multiple :disabled="busy" :text="t('move.add')" @pick="add" />
+      <FilePick multiple :primary="bare && !lists.length" :disabled="busy" :text="t('move.add')" @pick="add" />
       <button v-if="lists.length" type="button" class="btn" :disabled="busy" @click="forget">{{ t('move.forget') }}</button>
       <span v-if="busy" class="soft" role="status">{{ t('import.working') }}</span>
     </div>

@@ -16,7 +16,7 @@ const brought = ref(0)
 <template>
   <PageHead :hint="t(session.soleAdmin ? 'start.hint' : 'start.hintThree')" />
   <div class="start">
-    <MoveIn @brought="brought++" />
+    <MoveIn bare @brought="brought++" />
     <p v-if="!session.onlyAdmin && reference.organisations.some((o) => o.level === 'village')" class="card row">
       <span class="grow">{{ t('start.ready') }}</span>
       <RouterLink class="btn main" to="/new">{{ t('start.call') }}</RouterLink>
