@@ -46,9 +46,10 @@ func (r Report) impersonal() []rune {
 	return runes
 }
 
-// grams returns the letters of a report and their pairs, sorted and with repeats. Digits and marks only part them.
-func (r Report) grams() []gram {
-	text := r.impersonal()
+func (r Report) grams() []gram { return gramsOf(r.impersonal()) }
+
+// gramsOf returns the letters of a text and their pairs, sorted and with repeats. Digits and marks only part them.
+func gramsOf(text []rune) []gram {
 	out := make([]gram, 0, 2*len(text))
 	var before gram
 	for _, c := range text {

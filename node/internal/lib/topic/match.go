@@ -14,6 +14,10 @@ const (
 
 	telling, farPair, hinting, halfPair = 16, 10, 5, 2 // what a rule counts; a topic needs as much as a hint
 	typeEmergency                       = "07"
+
+	alike      = 3 * telling // what it counts to be just like a topic's examples
+	leastAlike = hinting     // what a topic needs of that without any word
+	fullLength = 12          // characters; a shorter text resembles examples by chance, and its likeness counts less
 )
 
 // landmarks follow a thing that is named only to say where something else is.
@@ -32,15 +36,12 @@ type vocabulary struct {
 	rules   map[string][]*rule // by each of their words
 	// owners has the telling words and their topics. No other topic finds a shorter word inside one.
 	owners map[string]int
-	// uses counts for each character how many words of each topic have it.
-	uses map[rune]map[int]int
 }
 
 const nobody = -1 // owns the misleading words
 
 var prepared = sync.OnceValue(func() *vocabulary {
-	v := &vocabulary{byFirst: map[rune][][]rune{}, rules: map[string][]*rule{}, owners: map[string]int{},
-		uses: map[rune]map[int]int{}}
+	v := &vocabulary{byFirst: map[rune][][]rune{}, rules: map[string][]*rule{}, owners: map[string]int{}}
 	words := strings.Fields(list().Misleading)
 	for _, word := range words {
 		v.owners[word] = nobody
@@ -48,7 +49,6 @@ var prepared = sync.OnceValue(func() *vocabulary {
 	for i, t := range All() {
 		own := append(v.add(i, telling, t.Tells), v.add(i, hinting, t.Hints)...)
 		v.addHalves(i, own)
-		v.addCharacters(i, own)
 		words = append(words, own...)
 	}
 	slices.Sort(words)
@@ -85,34 +85,6 @@ func (v *vocabulary) addHalves(topic int, words []string) {
 			v.rules[word] = append(v.rules[word], &rule{topic: topic, weight: halfPair})
 		}
 	}
-}
-
-func (v *vocabulary) addCharacters(topic int, words []string) {
-	for _, c := range strings.Join(slices.Compact(slices.Sorted(slices.Values(words))), "") {
-		if v.uses[c] == nil {
-			v.uses[c] = map[int]int{}
-		}
-		v.uses[c][topic]++
-	}
-}
-
-// leaning returns how typical the characters of a text are of each topic. Callers use words that no list has,
-// but a character such as 租 or 灌 keeps its meaning in them.
-func (v *vocabulary) leaning(text []rune) []int {
-	shares := make([]int, len(All()))
-	for _, c := range slices.Compact(slices.Sorted(slices.Values(text))) {
-		all := 2 // A character that a single word has says little.
-		for _, n := range v.uses[c] {
-			all += n
-		}
-		for topic, n := range v.uses[c] {
-			shares[topic] += 100 * n * n / (all * all)
-		}
-	}
-	for topic := range shares {
-		shares[topic] = shares[topic] * telling / 100
-	}
-	return shares
 }
 
 // hit is a word in a text.
@@ -193,7 +165,8 @@ type Match struct {
 	Weak  bool   // hardly more than one hint speaks for it
 }
 
-// Of returns the topic for which the words of an event speak most. Those of the title count more, and those of an emergency most.
+// Of returns the topic for which the words of an event and its likeness to the examples speak most.
+// Words of the title count more, and those of an emergency most.
 // The name of the event's village is left out, since it may hold a word such as 桥.
 func Of(title, description, village string) Match {
 	v, all := prepared(), All()
@@ -206,7 +179,7 @@ func Of(title, description, village string) Match {
 		}
 		text := []rune(strings.ToLower(said))
 		text = text[:min(len(text), mostRead)]
-		whole = append(whole, text...)
+		whole = append(append(whole, text...), ' ')
 		hits := v.hitsIn(text)
 		for i, h := range hits {
 			for _, r := range v.rules[h.word] {
@@ -231,10 +204,15 @@ func Of(title, description, village string) Match {
 		}
 	}
 	byWords := slices.Clone(scores)
-	for at, leaning := range v.leaning(whole) {
-		scores[at] += leaning
-		if byWords[at] == 0 && leaning < farPair || all[at].Type == typeEmergency && best[at].weight < telling {
+	for at, score := range learned().Scores(whole) {
+		likeness := int(alike*score) * min(len(whole), fullLength) / fullLength
+		switch emergency := all[at].Type == typeEmergency; {
+		case emergency && best[at].weight >= telling:
+			scores[at] += alike // Its examples are few, and must not lose to those of the thing that burns.
+		case emergency, byWords[at] == 0 && likeness < leastAlike:
 			scores[at] = 0 // Nothing is called an emergency on a hint.
+		default:
+			scores[at] += likeness
 		}
 	}
 	if most := slices.Max(scores); most >= hinting {

@@ -19,6 +19,7 @@ func TestOf(t *testing.T) {
 		{"红绿灯不亮", "", "交通安全"},
 		{"群众来电", "路灯旁边有人摆摊", "占道经营"},
 		{"垃圾房着火了", "垃圾很多", "火情"},
+		{"去县城的车能不能在路口停一下，现在要走二十分钟才有站", "", "公交出行"}, // by the examples alone
 		{"黄狗岭村来电", "", "其他"},
 		{"火锅店", "", "其他"},
 		{"", "", "其他"},
@@ -45,6 +46,15 @@ func TestEveryTellingWordGivesItsTopic(t *testing.T) {
 			if office != Village && len(OfficeNames(office)) == 0 {
 				t.Errorf("%s has the unknown office %s", topic.ZH, office)
 			}
+		}
+	}
+}
+
+func TestEveryExampleHasATopic(t *testing.T) {
+	t.Parallel()
+	for code := range embedded[map[string]string](exampleFile)() {
+		if ByCode(code) == nil {
+			t.Errorf("examples.yaml has the unknown topic %s", code)
 		}
 	}
 }
