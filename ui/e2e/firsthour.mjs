@@ -114,6 +114,7 @@ export default async function ({ root, port, context, test }) {
     await test('a leader is shown the login that the clerk gave them', async () => {
       await p.goto(`${url}/app/admin/accounts`)
       await p.locator('tr', { hasText: '方建国' }).getByRole('button', { name: '开通账号' }).click()
+      await p.getByRole('dialog').getByRole('button', { name: '保存' }).click()
       await p.locator('.slip').waitFor()
       const [username, first] = await p.locator('.slip .code').allInnerTexts()
       const leader = await (await desk()).newPage()

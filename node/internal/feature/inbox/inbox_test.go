@@ -184,8 +184,8 @@ func TestTheProposedUnitFollowsTheListOfResponsibilities(t *testing.T) {
 	t.Parallel()
 	b := apptest.New(t)
 	r := b.NewEvent("grid", "路灯不亮")
-	if to := expect(b, "duty", r, view.GroupDispatch).Action.To; to != "" {
-		t.Fatalf("an empty list proposes %s", to)
+	if to := expect(b, "duty", r, view.GroupDispatch).Action.To; to != fixture.Village {
+		t.Fatalf("without a station for street lights, the shipped list proposes %q", to)
 	}
 	b.MustCreate("duty", "duty_item", "", object{"title": "路灯", "types": []any{"01"}, "words": "路灯", "lead": fixture.Station})
 	if to := expect(b, "duty", r, view.GroupDispatch).Action.To; to != fixture.Station {

@@ -59,6 +59,7 @@ var detailWords = map[string]domain.Text{
 	"version":          {ZH: "第 {} 版", EN: "version {}"},
 	"bytes":            {ZH: "{} 字节", EN: "{} bytes"},
 	"set":              {ZH: "数据集 {}", EN: "data set {}"},
+	"topic":            {ZH: "小类 {}", EN: "topic {}"},
 	"what":             {ZH: "件数或编号：{}", EN: "count or number: {}"},
 	"display":          {ZH: "大屏“{}”", EN: "display “{}”"},
 	"directory":        {ZH: "目录 {}", EN: "directory {}"},

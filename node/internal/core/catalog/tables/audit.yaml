@@ -17,6 +17,7 @@ tables:
       - {code: renew_recovery_codes, zh: 更换备用码, en: Recovery codes replaced}
       - {code: sign_in_rules, zh: 修改登录规则, en: Changed the rules for signing in}
       - {code: create_account, zh: 新建账号, en: Account made}
+      - {code: add_contact, zh: 添加人员, en: Person added}
       - {code: amend_account, zh: 修改姓名或手机, en: Name or phone changed}
       - {code: disable_account, zh: 停用账号, en: Account disabled}
       - {code: hand_over_work, zh: 移交工作, en: Work handed over}
