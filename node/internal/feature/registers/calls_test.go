@@ -1,7 +1,6 @@
 package registers_test
 
 import (
-	"flag"
 	"fmt"
 	"os"
 	"slices"
@@ -15,13 +14,6 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/system/lists"
 	"github.com/fengqiao/fengqiao/node/internal/testkit/apptest"
 	"github.com/fengqiao/fengqiao/node/internal/testkit/fixture"
-)
-
-var (
-	callsFile    = flag.String("calls", "testdata/calls.tsv", "the calls of TestEverydayCallsOnANewBox")
-	callsShare   = flag.Int("share", 95, "the percentage of them that must fit")
-	stationNames = flag.String("stations", "派出所 司法所 综合行政执法队 城建办 农业农村办 社会事务办 便民服务中心 市场监管所 应急管理办 卫生院",
-		"the stations of its township")
 )
 
 const callersVillage = fixture.Fengqiao + "201"
@@ -63,11 +55,21 @@ func proposedFor(b *apptest.Box, fields map[string]any) (c call) {
 	return c
 }
 
-// TestEverydayCallsOnANewBox types each call into the description, and leaves the subject empty.
 func TestEverydayCallsOnANewBox(t *testing.T) {
 	t.Parallel()
-	b := newTownship(t, *stationNames)
-	file, err := os.ReadFile(*callsFile)
+	expectCalls(t, "calls.tsv", 95, "派出所 司法所 综合行政执法队 城建办 农业农村办 社会事务办 便民服务中心 市场监管所 应急管理办 卫生院")
+}
+
+func TestUnseenCallsOnANewBox(t *testing.T) {
+	t.Parallel()
+	expectCalls(t, "unseen.tsv", 80, "派出所 司法所 综合行政执法队 村镇建设办 农业农村办 社会事务办 市场监管所 卫生院 供电所")
+}
+
+// expectCalls types each call of a file into the description, leaves the subject empty, and wants a percentage of them to fit.
+func expectCalls(t *testing.T, name string, share int, stations string) {
+	t.Helper()
+	b := newTownship(t, stations)
+	file, err := os.ReadFile("testdata/" + name)
 	fixture.Must(t, err)
 	calls, fitting := 0, 0
 	for line := range strings.Lines(string(file)) {
@@ -87,8 +89,8 @@ func TestEverydayCallsOnANewBox(t *testing.T) {
 			t.Logf("%s: got %v, want %s and %s", columns[0], got, columns[1], columns[2])
 		}
 	}
-	if t.Logf("%d of %d calls fit", fitting, calls); calls == 0 || 100*fitting < *callsShare*calls {
-		t.Errorf("fewer than %d%% fit", *callsShare)
+	if t.Logf("%d of %d calls fit", fitting, calls); calls == 0 || 100*fitting < share*calls {
+		t.Errorf("fewer than %d%% fit", share)
 	}
 }
 

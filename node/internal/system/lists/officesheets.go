@@ -42,7 +42,10 @@ func plainHeading(heading string) string {
 	return inBrackets.ReplaceAllString(strings.Join(strings.Fields(width.Fold.String(heading)), ""), "")
 }
 
+func isMobile(heading string) bool { return strings.Contains(heading, "手机") || strings.Contains(heading, "长号") }
+
 // personColumns finds the people in a sheet of units. A telephone is theirs if its heading says so, or if it follows their name.
+// A mobile number is a person's also further on, and goes before any other.
 func personColumns(header []string) (people []personColumn) {
 	for i, heading := range header {
 		heading = plainHeading(heading)
@@ -60,7 +63,11 @@ func personColumns(header []string) (people []personColumn) {
 		}
 		whose := strings.Trim(heading[:phoneHeading.FindStringIndex(heading)[0]], "/联系的")
 		for at := range people {
-			if p := &people[at]; p.phone < 0 && (whose == "" && p.name == i-1 || whose != "" && strings.Contains(p.post, whose)) {
+			p, mobile := &people[at], isMobile(heading)
+			lastBefore := p.name < i && (at+1 == len(people) || people[at+1].name > i)
+			follows := whose == "" && (p.name == i-1 || mobile && lastBefore)
+			free := p.phone < 0 || mobile && !isMobile(header[p.phone])
+			if free && (follows || whose != "" && strings.Contains(p.post, whose)) {
 				p.phone = i
 				break
 			}

@@ -32,7 +32,7 @@ const manualOf = (path: string) => `${manual()}/${pages.find((p) => p.path === p
         </span>
         <b>{{ item.title }}</b>
         <span class="soft">{{ item.done ? t('first.done') : item.text }}</span>
-        <span>{{ item.who }}</span>
+        <span>{{ session.soleAdmin && session.has(item.role) ? '' : item.who }}</span>
         <span v-if="item.done" />
         <a v-else-if="!session.has(item.role)" :href="manualOf(item.page)" target="_blank" rel="noopener">{{ t('first.how') }}</a>
         <span v-else-if="item.page === props.page" class="soft">{{ t('first.here') }}</span>
