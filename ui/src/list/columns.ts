@@ -29,9 +29,9 @@ const cells = {
 
 export type ColumnId = keyof typeof cells
 export const allColumns = Object.keys(cells) as ColumnId[]
-export const usualColumns: ColumnId[] = ['title', 'topic', 'village', 'holder', 'state', 'due']
+export const usualColumns: ColumnId[] = ['title', 'village', 'holder', 'state', 'due']
 const englishWidths: Partial<Record<ColumnId, string>> = {
-  type: '12em', topic: '12em', source: '10em', urgency: '7.5em', state: '12em', due: '14.5em',
+  type: '12em', topic: '14em', source: '10em', urgency: '7.5em', state: '12em', due: '14.5em',
 }
 export const columnOf = (id: ColumnId): Column<Row> => ({
   id, title: t(`column.${id}` as Key), ...cells[id], ...(lang.value === 'en' && id in englishWidths && { width: englishWidths[id] }),

@@ -35,7 +35,7 @@ func offerClosing(v *view.Viewer, f lookup.Found, out *api.Record) error {
 	view.Choose(&out.Actions[at], api.Ask{Key: askThen, Title: api.AskTitle{ZH: "是否已核实", EN: "Have you checked it?"}, Type: "code"},
 		[]api.AskChoice{
 			{Value: thenWait, Title: v.Say("稍后核实", "Check it later")},
-			{Value: thenClose, Title: v.Say("已核实，同时结案", "Checked: close it too")},
+			{Value: thenClose, Title: v.Say("已核实，同时办结", "Checked: close it too")},
 		}, "")
 	return nil
 }

@@ -26,6 +26,7 @@ import { addressOf, allViews, loadSavedViews, savedViewsKnown } from '../../list
 import { t } from '../../list/words'
 import { api, download } from '../../shared/api'
 import type { Schemas } from '../../shared/behind'
+import { lang } from '../../shared/i18n'
 import { lacksChinese } from '../../shared/language'
 import { lazy } from '../../shared/pending'
 import { useTask } from '../../shared/resource'
@@ -57,8 +58,11 @@ watch(list, (now) => {
 
 /** A county's list holds its townships' matters until a place is chosen. */
 const town = computed(() => filter.value.town || (overTowns() && !filter.value.village ? 'all' : undefined))
-const usual = (): string[] => view.value?.columns ??
-  [...usualColumns, ...(town.value === 'all' ? ['town'] : []), ...(filter.value.open === 'true' ? [] : ['created'])]
+/** English words are wider, and leave no room for the topic unless somebody chooses it. */
+const usual = (): string[] => view.value?.columns ?? [
+  ...usualColumns, ...(town.value === 'all' ? ['town'] : lang.value === 'en' ? [] : ['topic']),
+  ...(filter.value.open === 'true' ? [] : ['created']),
+]
 const chosenColumns = useChosenColumns(() => view.value?.id ?? '', usual)
 const columns = computed(() => allColumns.filter((id) => id === 'title' || chosenColumns.value.includes(id)) as ColumnId[])
 

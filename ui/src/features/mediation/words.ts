@@ -122,9 +122,9 @@ export const t = dictionary({
     zh: '不立卷，不计入调解案件数；转来的事回到原处',
     en: 'It gets no dossier and counts as no case. A referred matter goes back',
   },
-  endingFiles: { zh: '材料齐全的，同时结案归档', en: 'Also closes and archives the case if nothing is missing' },
+  endingFiles: { zh: '材料齐全的，同时办结归档', en: 'Also closes and archives the case if nothing is missing' },
   noticeAndFiles: {
-    zh: '同时出具通知书；材料齐全的，同时结案归档',
+    zh: '同时出具通知书；材料齐全的，同时办结归档',
     en: 'Also issues the notice, and archives the case if nothing is missing',
   },
   keepOpen: { zh: '终止，暂不结案', en: 'Terminate without closing' },
