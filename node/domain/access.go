@@ -86,7 +86,7 @@ func FullSight(def *Definition) Sight {
 // the matter whole, and the offices and people who were told of it.
 func OpensFiles(rules Rules, s Subject, def *Definition, r *Record) bool {
 	return SightOf(rules, s, def, r) >= FullSight(def) || slices.ContainsFunc(s.Grants, func(g Grant) bool {
-		return sightOf(rules, s.User, g, def, r) >= SightText && !barred(rules, s.User, g, r) &&
+		return sightOf(rules, s.User, g, def, r) >= SightText && !barred(rules, s.User, g, def, r) &&
 			relations(rules, envelope.Actor{User: s.User, Organisation: g.Organisation, Role: g.Role}, r).copied
 	})
 }
@@ -96,7 +96,7 @@ func OpensFiles(rules Rules, s Subject, def *Definition, r *Record) bool {
 func SightOf(rules Rules, s Subject, def *Definition, r *Record) Sight {
 	best := SightNone
 	for _, g := range s.Grants {
-		if !barred(rules, s.User, g, r) {
+		if !barred(rules, s.User, g, def, r) {
 			best = max(best, sightOf(rules, s.User, g, def, r), sightOfAid(rules, g, def, r))
 		}
 	}

@@ -102,7 +102,8 @@ func ScopeTerms(def *Definition, r *Record) []string {
 
 // ScopeOf gives the filter of the records of which the subject has at least
 // that sight. For every record, ScopeOf(t, s, at).Holds(ScopeTerms(def, r))
-// is SightOf(t, s, def, r) >= at.
+// is SightOf(t, s, def, r) >= at. Only a shift's grant has a wider filter, which also holds
+// the matters that name its holder, so check each hit with SightOf.
 func ScopeOf(t Tree, s Subject, at Sight) Scope {
 	var out Scope
 	for _, g := range s.Grants {

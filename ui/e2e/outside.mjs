@@ -41,7 +41,7 @@ export default async function ({ url, window, context, signIn, test }) {
     })
     assert((await leader('GET', `/records/${row.id}`)).status === 404, 'a leader reads a held report')
     const desk = await signIn(await context(), ['duty', 'duty2'][reader], `/app/r/${row.id}`)
-    await desk.getByText('暂时只有当班人员能看').waitFor()
+    await desk.getByText('暂时只有指定的知悉人员能看').waitFor()
     await until('the photo arrives', async () => (await officers[reader]('GET', `/records/${row.id}`)).body.files.length === 1)
     await look(desk, 'outside-held')
     await desk.getByRole('button', { name: '解除保密' }).click()

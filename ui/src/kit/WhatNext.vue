@@ -21,7 +21,7 @@ const lacksVillages = computed(() => reference.organisations.every((o) => o.leve
   <p v-if="matters" class="next">
     {{ t(session.runsDesk ? 'next.calls' : 'next.fromDesk') }}
     <RouterLink v-if="creatable().length" class="btn" to="/new">{{ t('next.register') }}</RouterLink>
-    <RouterLink v-if="session.runsDesk" class="btn" to="/import">{{ t('next.import') }}</RouterLink>
+    <RouterLink v-if="session.ownsDesk" class="btn" to="/import">{{ t('next.import') }}</RouterLink>
   </p>
 </template>
 

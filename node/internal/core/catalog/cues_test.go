@@ -24,6 +24,16 @@ func TestCues(t *testing.T) {
 		}
 	}
 	for text, want := range map[string]string{
+		"来电人不愿留名":        "informer",
+		"别说是他讲的":         "informer",
+		"不要提我的名字":        "informer",
+		"一位不愿留名的好心人捐了米":  "",
+		"干部办低保要求她送两瓶酒":   "informer",
+		"干部办证时收了我家的礼":    "informer",
+		"求别让村干部知道":       "informer",
+		"民警没收了两箱烟花":      "",
+		"干部让他送烟感报警器到老人家": "",
+
 		"邻居听到家暴，女方呼救":         "domestic_violence",
 		"某某被丈夫殴打，手臂有伤":        "domestic_violence",
 		"九岁女孩被继父打伤":           "domestic_violence",

@@ -142,8 +142,8 @@ func holdNote(v *view.Viewer, def *domain.Definition, r *domain.Record, stays bo
 	}
 	note := api.RecordNote{ID: "held", Urgent: true, Button: &api.NextStep{Step: stepLift, Title: v.Say("解除保密", "Lift the hold")}}
 	if domain.Accuses(def, r.Bare()) {
-		note.Text = v.Say("来件要求保密，或可能是反映干部的，暂时只有当班人员能看。确需保密的，请办“回避和知悉人员”；不需要的，请解除。",
-			"It asks for confidentiality or may accuse an official, so only the desk on shift reads it. "+
+		note.Text = v.Say("来件要求保密，或可能是反映干部的，暂时只有指定的知悉人员能看。确需保密的，请办“回避和知悉人员”；不需要的，请解除。",
+			"It asks for confidentiality or may accuse an official, so only its named readers see it. "+
 				"To confirm that, say who is accused. Otherwise lift the hold.")
 	} else {
 		reason := v.FieldText(def, records.FieldRestricted, r.Text(records.FieldRestricted))

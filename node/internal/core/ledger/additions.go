@@ -21,6 +21,8 @@ type additions struct {
 	Left     func(account envelope.RecordID) error                                       // somebody signs in at another box from now on
 	Erasing  []func(envelope.RecordID) error                                             // the keys of a record are destroyed
 	Health   []func() []health.Check                                                     // what people should know of the box
+
+	Names func(def *domain.Definition, r *domain.Record, user envelope.RecordID) bool // see policy.PolicyBase
 }
 
 // Lists are what records feed for one part, at the box of a tenant.

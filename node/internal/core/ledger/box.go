@@ -208,6 +208,9 @@ func (b *Ledger) loadPolicies() error {
 func (b *Ledger) policyBase() *policy.PolicyBase {
 	base := &policy.PolicyBase{Embedded: b.Kinds.Embedded, Origin: b.ID.Origin(), Level: b.levelFor, Newest: b.Level,
 		Attended: b.attended}
+	base.Names = func(def *domain.Definition, r *domain.Record, user envelope.RecordID) bool {
+		return b.Added.Names(def, r, user)
+	}
 	if b.InCounty() {
 		base.Tenant, base.Guests = b.ID.Organisation(), append(b.ID.Guests(), b.ID.Former()...)
 	}

@@ -15,6 +15,7 @@ type Lookup struct {
 	Names sync.Map // account → name, until the account changes
 
 	topics         topicReadings
+	namings        namings
 	accountChanges atomic.Uint64
 	renewing       sync.Mutex // held by RebuildStaleLists, so that a second call waits for the result of the first
 }
@@ -24,5 +25,6 @@ func New(l *ledger.Ledger) *Lookup {
 	b := &Lookup{Ledger: l}
 	b.Ledger.Added.Loads = append(b.Ledger.Added.Loads, b.beginLists)
 	b.Ledger.Added.Carried = append(b.Ledger.Added.Carried, b.forgetChangedNames)
+	b.Ledger.Added.Names = b.namesPerson
 	return b
 }

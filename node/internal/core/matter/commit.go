@@ -158,7 +158,7 @@ func (t *Turn) actor(d *Draft, r *domain.Record) (envelope.Actor, bool) {
 	}
 	for _, g := range c.Grants {
 		a := c.Actor(g)
-		if r != nil && t.Policy().ActsUnder(c, g) && t.Policy().MayStep(a, d.Def, d.Step, r) {
+		if r != nil && t.Policy().ActsUnder(c, g) && t.Policy().MayStep(a, d.Def, d.Step, r) && !t.Policy().Recuses(c.User, g, d.Def, r) {
 			return a, true
 		}
 	}

@@ -35,7 +35,8 @@ func (b *Matters) Undoable(
 		}) {
 			return nil, envelope.Actor{}, 0 // undo means what one did last, and a note stays
 		}
-		if ok && p.ActsUnder(c, g) && now < last.At+UndoWithin.Milliseconds() && b.readsToUndo(p, c, as, def, r) {
+		if ok && p.ActsUnder(c, g) && !p.Recuses(c.User, g, def, r) && now < last.At+UndoWithin.Milliseconds() &&
+			b.readsToUndo(p, c, as, def, r) {
 			return last, as, last.At + UndoWithin.Milliseconds()
 		}
 	}

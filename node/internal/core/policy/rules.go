@@ -102,6 +102,9 @@ type PolicyBase struct {
 	Level    func(*domain.Definition) uint16 // of an operation on a record of the kind
 	Attended func(envelope.RecordID) bool    // whether somebody has used this box lately
 	Newest   func() uint16                   // in force
+
+	// Names reports whether the report of a matter holds the full name of somebody.
+	Names func(def *domain.Definition, r *domain.Record, user envelope.RecordID) bool
 }
 
 // Hosts reports whether people of a tenant sign in at this box.

@@ -36,6 +36,11 @@ func (c Caller) ForStep(def *domain.Definition, step *domain.Step) Caller {
 
 func isLent(g domain.Grant) bool { return g.Shift != "" }
 
+// Recuses reports whether a grant is a shift's and the matter names its holder. The grant then gives no sight and no step.
+func (p *Policy) Recuses(user envelope.RecordID, g domain.Grant, def *domain.Definition, r *domain.Record) bool {
+	return isLent(g) && p.IsCasework(def.ID) && p.Box.Names(def, r, user)
+}
+
 // MayBorrowDesk reports whether a shift of a tenant would give somebody that role. Administrators get no casework that way.
 func (p *Policy) MayBorrowDesk(acc *Account, tenant string) bool {
 	return acc != nil && acc.InService() && p.TenantOf(acc.Home) == tenant && (p.Members == nil || acc.Tenant == tenant) &&

@@ -131,9 +131,13 @@ func (v *Viewer) nameReaders(a *api.Alarm, id envelope.RecordID) error {
 	if err != nil {
 		return err
 	}
-	if def, known := v.Policy.Definition(r.Definition); known && domain.Accuses(def, r) && v.Policy.Runs(v.Caller, r.Custodian) {
+	switch def, known := v.Policy.Definition(r.Definition); {
+	case !known || !v.Policy.Runs(v.Caller, r.Custodian):
+	case domain.Accuses(def, r):
 		readers := v.targets(domain.Named(def, r))
 		a.Matter = r.Number + v.Say(" 限制知悉，请提醒 "+readers, " Restricted. Remind "+readers)
+	case slices.ContainsFunc(v.Caller.Grants, func(g domain.Grant) bool { return v.Policy.Recuses(v.Caller.User, g, def, r) }):
+		a.Matter = r.Number + v.Say(" 限制知悉，请提醒带班领导", " Restricted. Remind the duty leader")
 	}
 	return nil
 }

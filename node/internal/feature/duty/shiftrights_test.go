@@ -11,11 +11,13 @@ import (
 	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/node/api"
 	"github.com/fengqiao/fengqiao/node/domain"
+	"github.com/fengqiao/fengqiao/node/internal/core/intake"
 	"github.com/fengqiao/fengqiao/node/internal/core/lookup"
 	"github.com/fengqiao/fengqiao/node/internal/core/matter"
 	"github.com/fengqiao/fengqiao/node/internal/core/policy"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
 	"github.com/fengqiao/fengqiao/node/internal/core/sessions"
+	"github.com/fengqiao/fengqiao/node/internal/core/view"
 	"github.com/fengqiao/fengqiao/node/internal/lib/errs"
 	"github.com/fengqiao/fengqiao/node/internal/testkit/apptest"
 	"github.com/fengqiao/fengqiao/node/internal/testkit/fixture"
@@ -59,6 +61,10 @@ func TestTheDeskComesAndGoesWithTheShiftInAnOpenSession(t *testing.T) {
 		_, c, err := b.System.People.Session(session.Token)
 		if b.People["station"] = c; err != nil || policy.HasRole(c.Grants, domain.RoleDutyOfficer) != want {
 			t.Fatalf("%s the roles are %v: %v", when, c.Grants, err)
+		}
+		told := b.System.People.DescribeSession(session, c.OffShift()).Grants
+		if slices.ContainsFunc(told, func(g api.Grant) bool { return g.Role == domain.RoleDutyOfficer && g.Shift != "" && !g.ReadOnly }) != want {
+			t.Fatalf("%s the pages are told the roles %v", when, told)
 		}
 	}
 	shift := putOnRoster(b, "station", time.Hour)
@@ -163,6 +169,85 @@ func TestTheRosterGetsThePlaceOfACryButNoReporterAndNoAccusation(t *testing.T) {
 	}
 	if !records.IsEmergency(b.Take("station", b.MustRecord(cry.ID), "accept", matter.Input{})) {
 		t.Error("accepting the cry made no emergency of it")
+	}
+}
+
+func TestAnEmergencyThatTheRosterRegistersRingsLikeTheClerks(t *testing.T) {
+	t.Parallel()
+	b := apptest.New(t)
+	putOnRoster(b, "station", 0)
+	r := b.MustCreate("station", records.KindEvent, "register",
+		map[string]any{"title": "救命啊，有人拿刀砍人", "type": "01", "urgency": "emergency"})
+	b.RunUntilIdle()
+	for _, who := range []string{"station", "leader"} {
+		alarms := apptest.Call[api.AlarmList](b, who, "listAlarms", "", nil).Items
+		if !slices.ContainsFunc(alarms, func(a api.Alarm) bool { return a.Record == r.ID.String() && a.Level == 1 }) {
+			t.Errorf("%s hears %+v", who, alarms)
+		}
+	}
+}
+
+func TestAShiftGivesNothingOnAMatterThatNamesItsHolder(t *testing.T) {
+	t.Parallel()
+	b := apptest.New(t)
+	putOnRoster(b, "station", 0)
+	cadre := b.People["station"]
+	name := b.Lookup.StaffName(cadre.User)
+	register := func(title, urgency string) *domain.Record {
+		return b.MustCreate("duty", records.KindEvent, "register", map[string]any{"title": title, "type": "01", "urgency": urgency,
+			"village": fixture.Village, "place": "粮站楼顶"})
+	}
+	named, other := register("低保被"+name+"压着，老人要跳楼", "emergency"), register("低保还没有到账", "normal")
+	b.RunUntilIdle()
+	if _, err := b.View(cadre, named.ID); !errors.Is(err, errs.ErrNotFound) {
+		t.Errorf("the page: %v", err)
+	}
+	list, err := b.Views.Query(t.Context(), cadre, view.Query{Limit: 10})
+	if err != nil || len(list.Items) != 1 || list.Items[0].Record.ID != other.ID {
+		t.Errorf("the list has %d rows: %v", len(list.Items), err)
+	}
+	inbox := asJSON(b, apptest.Call[any](b, "station", "getInbox", "", nil), nil)
+	if strings.Contains(inbox, named.ID.String()) || !strings.Contains(inbox, other.ID.String()) {
+		t.Errorf("the inbox shows %s", inbox)
+	}
+	alarms, err := b.Alarms(cadre)
+	heard := asJSON(b, alarms, err)
+	if !strings.Contains(heard, "粮站楼顶") || !strings.Contains(heard, "带班领导") || strings.Contains(heard, "低保") {
+		t.Errorf("the alarm says %s", heard)
+	}
+
+	// The person's own unit reads what it is sent, but the shift adds no step to that.
+	b.Take("duty", b.MustRecord(named.ID), "dispatch", matter.Input{Inputs: map[string]any{"to": cadre.Grants[0].Organisation}})
+	if _, err := b.Step(t.Context(), cadre, named.ID, "take_back", "", matter.Input{Note: "不用办"}); !errors.Is(err, errs.ErrForbidden) {
+		t.Errorf("a step of the desk: %v", err)
+	}
+	b.Take("duty", b.MustRecord(other.ID), "amend",
+		matter.Input{Fields: map[string]any{"content": "经办的是" + name}, Inputs: map[string]any{"reason": "typo"}})
+	if _, err := b.View(cadre, other.ID); !errors.Is(err, errs.ErrNotFound) {
+		t.Errorf("after a correction that names them: %v", err)
+	}
+}
+
+func TestADemandForGiftsByAColleagueOrContactIsAnAccusation(t *testing.T) {
+	t.Parallel()
+	b := apptest.New(t)
+	b.People["security"] = b.Admin(domain.RoleSecurityAdmin)
+	apptest.Call[any](b, "security", "createAccount", "", api.AccountInput{Name: "徐芳", Phone: "13912340000", Contact: true,
+		Grants: []api.GrantInput{{Role: domain.RoleVillageCadre, Organisation: fixture.Village}}})
+	for text, want := range map[string]bool{
+		"李家坞村张桂花说民政办徐芳办低保要她送两条烟，不送就拖着，求别让徐芳知道": true,
+
+		"徐芳办低保要她送两瓶酒":    true,
+		"低保的事求别让徐芳知道":    true,
+		"徐芳收了材料，让她送户口本来": false,
+		"张桂花问徐芳明天在不在":    false,
+		"女婿上门，丈人要他送两瓶酒":  false,
+	} {
+		draft := api.ScreeningInput{Kind: records.KindEvent, New: true, Texts: []string{text}}
+		asked, err := intake.Of(b.Matters).Questions(b.People["duty"], draft)
+		if err != nil || (asked.Accusation != nil) != want {
+			t.Errorf("%s: asked %v, want %v: %v", text, asked.Accusation != nil, want, err)
+		}
 	}
 }
 

@@ -67,6 +67,8 @@ func score(t *testing.T, examples []example, falsePercent int, rings func(exampl
 func TestContextDecides(t *testing.T) {
 	letter := strings.Repeat("村口的路灯经常不亮，建议维修。", 60)
 	for text, want := range map[string]bool{
+		"李家坞村张桂花说民政办徐芳办低保要她送两条烟，不送就拖着，求别让徐芳知道": false,
+
 		"你好！厂房着火了，里面还有两个工人": true,
 		"廠房著火了":                                true,
 		"车间突发大火":                               true,

@@ -37,7 +37,7 @@ func (b *People) DescribeSession(s *Session, c policy.Caller) api.Session {
 		out.Seal = hex.EncodeToString(own[:])
 	}
 	out.SealTagged = true
-	out.Grants = v.Grants(acc.Grants)
+	out.Grants = v.Grants(b.Views.CallerOf(acc).Grants) // The pages choose their buttons by these, so a shift's role is among them.
 	return out
 }
 

@@ -57,6 +57,13 @@ describe('the menu', { timeout: 60_000 }, () => {
     }
     expect(addresses(['leader'], true)).toEqual(expect.arrayContaining(['/admin/county', '/archive']))
   })
+  it('offers somebody on the roster the duty pages, and none that the box refuses them', () => {
+    const who = signIn(['station_officer', 'duty_officer'], true)
+    who.session!.grants[1].shift = 'tonight'
+    const offered = menuOf(who).flatMap((place) => [...place.tabs, ...place.unlisted]).map((entry) => entry.to)
+    expect(offered).toContain('/duty')
+    expect(offered.filter((address) => /import|systems|window|modules|displays|admin\/county/.test(address))).toEqual([])
+  })
   it('starts each role at its home', () => {
     const homes = ['duty_officer', 'leader', ...administrators].map((role) => homeOf(signIn([role])))
     expect(homes).toEqual(['/', '/leader', '/admin/health', '/admin/accounts', '/admin/audit'])

@@ -79,7 +79,7 @@ function toExport(): Schemas['ListExportInput'] {
 const exportList = () => task.run(() => download('/lists/export', toExport()))
 const inFull = ref<Schemas['ListExportInput']>()
 
-const mayImport = useSession().has('duty_officer', 'leader', 'justice_officer', 'petition_officer')
+const mayImport = useSession().owns('duty_officer', 'leader', 'justice_officer', 'petition_officer')
 const saving = ref(false)
 function saved(id: string) {
   saving.value = false

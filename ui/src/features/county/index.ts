@@ -8,7 +8,7 @@ export const pages: Page[] = [
     order: 1,
     initials: 'xjlw',
     // Without a county there is nothing to see, but the system administrator founds or joins one here.
-    may: (session) => session.has('system_admin') || (!!session.session?.box.county && (session.isAdmin || session.runsDesk)),
+    may: (session) => session.has('system_admin') || (!!session.session?.box.county && (session.isAdmin || session.ownsDesk)),
     manual: 'county',
     view: () => import('./CountyView.vue'),
   },

@@ -20,7 +20,7 @@ export const pages: Page[] = [
     at: ['settings'],
     order: 4,
     initials: 'wbxt',
-    may: (session) => session.runsDesk && !session.has('system_admin'),
+    may: (session) => session.ownsDesk && !session.has('system_admin'),
     manual: 'systems#what-goes-out',
     view: () => import('./SystemsView.vue'),
   },

@@ -7,7 +7,7 @@ export const slots: ViewSlot[] = [{
   order: 10,
   title: () => t('ticketView'),
   filter: { source: 'hotline', open: 'true' },
-  when: (session) => session.has('duty_officer', 'leader'),
+  when: (session) => session.ownsDesk,
   menu: true,
   module: 'tickets',
   tools: [later(() => import('./TicketTools.vue'))],

@@ -31,7 +31,7 @@ const columns = computed<Column<DutyLoad>[]>(() => [
   <section class="card roster">
     <ShiftTable v-if="coming.length" :label="t('duty.roster')" :shifts="coming.slice(0, near)" :current="current" />
     <EmptyState v-else :text="t(session.runsDesk ? 'duty.noRoster' : 'duty.noRosterYet')">
-      <RouterLink v-if="session.runsDesk" class="btn main" to="/import?kind=rosters">{{ t('duty.importRoster') }}</RouterLink>
+      <RouterLink v-if="session.ownsDesk" class="btn main" to="/import?kind=rosters">{{ t('duty.importRoster') }}</RouterLink>
     </EmptyState>
     <details v-if="coming.length > near">
       <summary>{{ t('duty.later', { n: coming.length - near }) }}</summary>

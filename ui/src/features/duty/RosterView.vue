@@ -1,6 +1,6 @@
 <script setup lang="ts">
 // The roster, and the forms for a new shift and for an absence.
-import { computed, ref } from 'vue'
+import { ref } from 'vue'
 import EntryDialog from '../../forms/EntryDialog.vue'
 import LoadState from '../../kit/LoadState.vue'
 import PageHead from '../../kit/PageHead.vue'
@@ -20,13 +20,12 @@ function added() {
   adding.value = false
   void load()
 }
-const plans = computed(() => session.runsDesk && (!session.onShift || session.has('leader')))
 </script>
 
 <template>
   <PageHead>
-    <HandOverButton v-if="session.runsDesk && !session.session?.break_glass" away @done="load" />
-    <button v-if="plans" type="button" class="btn main" @click="adding = true">＋ {{ t('duty.newShift') }}</button>
+    <HandOverButton v-if="session.ownsDesk && !session.session?.break_glass" away @done="load" />
+    <button v-if="session.ownsDesk" type="button" class="btn main" @click="adding = true">＋ {{ t('duty.newShift') }}</button>
   </PageHead>
   <div v-if="!data" class="card"><LoadState :problem="problem" :trace="trace" :rows="8" @retry="load" /></div>
   <div v-else class="pile">

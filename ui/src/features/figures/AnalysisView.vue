@@ -13,19 +13,20 @@ import RowsDialog from '../../shared/RowsDialog.vue'
 import { t } from './words'
 
 const reference = useReference()
-const { has } = useSession()
+const { has, owns } = useSession()
 const centre = has('duty_officer', 'leader', 'county_officer')
 const own = [
   ...(has('justice_officer') ? ['mediation', 'legal_aid'] : []),
   ...(has('petition_officer') ? ['petition'] : []), ...(has('grid_member', 'village_cadre') ? ['digest'] : []),
 ]
+const hidden = ['legal_aid', ...(owns('duty_officer', 'leader', 'county_officer') ? [] : ['digest'])]
 const behind = provideBehind('analysis')
 const tab = chosen('analysis', centre ? 'event' : own[0])
 const tabs = computed(() => [
   ...['event', 'mediation', 'petition', 'hazard', 'legal_aid'].map((id) => ({ id, text: say(reference.kind(id)?.title) })),
   { id: 'digest', text: t('digest') },
   { id: 'figures', text: t('figures') },
-].filter(({ id }) => (centre && id !== 'legal_aid') || own.includes(id)))
+].filter(({ id }) => (centre && !hidden.includes(id)) || own.includes(id)))
 </script>
 
 <template>

@@ -19,7 +19,7 @@ export const pages: Page[] = [
     unlisted: true,
     initials: 'dr',
     also: '表格 excel 法律 法规',
-    may: (session) => session.has('duty_officer', 'leader', 'justice_officer', 'petition_officer', 'county_officer'),
+    may: (session) => session.owns('duty_officer', 'leader', 'justice_officer', 'petition_officer', 'county_officer'),
     manual: 'lists#who-can-import-what',
     view: () => import('./ImportsView.vue'),
   },

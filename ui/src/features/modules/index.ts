@@ -8,7 +8,7 @@ export const pages: Page[] = [
     order: -1,
     initials: 'gdgn',
     also: '功能开关 开启 菜单 switch menu',
-    may: (session) => session.runsDesk || session.has('system_admin'),
+    may: (session) => session.ownsDesk || session.has('system_admin'),
     manual: 'workbench#more-modules',
     view: () => import('./ModulesView.vue'),
   },

@@ -139,7 +139,9 @@ const exportList = () => run(async () => {
           {{ t('map') }}
         </RouterLink>
         <ColumnsMenu v-model="chosenColumns" :columns="everyColumn" :always="first" />
-        <RouterLink v-if="chosen.may_add" class="btn" :to="{ path: '/import', query: { kind: chosen.id } }">
+        <RouterLink
+          v-if="chosen.may_add && (session.ownsDesk || !session.onShift)" class="btn" :to="{ path: '/import', query: { kind: chosen.id } }"
+        >
           {{ t(chosen.id === 'reference' ? 'bringLaw' : 'bring') }}
         </RouterLink>
         <button type="button" class="btn" :disabled="!rows.length" @click="sheet?.print()">{{ t('record.print') }}</button>
@@ -152,7 +154,7 @@ const exportList = () => run(async () => {
     </div>
     <EmptyState v-else-if="!registers.data.value.items.length" class="card" :text="t('later')" />
     <EmptyState v-else-if="!chosen" class="card" :text="t('noneInUse')">
-      <RouterLink v-if="session.runsDesk" class="btn main" to="/modules">{{ t('moreRegisters') }}</RouterLink>
+      <RouterLink v-if="session.ownsDesk" class="btn main" to="/modules">{{ t('moreRegisters') }}</RouterLink>
     </EmptyState>
     <section v-else class="card register">
       <TabBar v-model="group" :tabs="tabs" :label="t('which')" />
@@ -164,7 +166,7 @@ const exportList = () => run(async () => {
           {{ r.title }} <span class="num">{{ r.entries }}</span> <small v-if="r.retired">{{ t('retired') }}</small>
           <b v-if="r.due" class="num" :title="t('due', { n: r.due })">▲{{ r.due }}</b>
         </button>
-        <RouterLink v-if="session.runsDesk" class="btn small" to="/modules">{{ t('moreRegisters') }}</RouterLink>
+        <RouterLink v-if="session.ownsDesk" class="btn small" to="/modules">{{ t('moreRegisters') }}</RouterLink>
       </div>
       <div class="row">
         <span class="field words">

@@ -19,7 +19,7 @@ export const pages: Page[] = [
     at: ['displays', 'systems', 'settings'],
     order: 3,
     initials: 'dp',
-    may: (session) => session.has('system_admin') || session.runsDesk,
+    may: (session) => session.has('system_admin') || session.ownsDesk,
     manual: 'wall',
     view: () => import('./DisplaysView.vue'),
   },

@@ -21,7 +21,7 @@ export const pages: Page[] = [
     order: 2,
     initials: 'qzck',
     also: '二维码 qr',
-    may: (session) => session.runsDesk && !session.has('system_admin'),
+    may: (session) => session.ownsDesk && !session.has('system_admin'),
     manual: 'window',
     view: () => import('./WindowView.vue'),
   },

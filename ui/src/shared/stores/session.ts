@@ -26,6 +26,9 @@ const define = defineStore('session', () => {
   const onlyAdmin = computed(() => isAdmin.value && !has('duty_officer'))
   const soleAdmin = computed(() => has('system_admin') && has('security_admin'))
   const runsDesk = computed(() => has('duty_officer', 'leader'))
+  /** owns is has, without the role that a shift lends. The box asks for it on imports, other systems, the portal and settings. */
+  const owns = (...any: string[]) => !!session.value?.grants.some((g) => any.includes(g.role) && !g.shift)
+  const ownsDesk = computed(() => owns('duty_officer', 'leader'))
 
   function signedIn(s: Session) {
     session.value = s
@@ -42,6 +45,9 @@ const define = defineStore('session', () => {
     signInNeeded.value = true
     return new Promise((r) => waiting.push(r))
   }
-  return { session, signInNeeded, signIns, unsent, roles, has, acts, onShift, isAdmin, onlyAdmin, soleAdmin, runsDesk, signedIn, askAgain }
+  return {
+    session, signInNeeded, signIns, unsent, roles, has, acts, owns, onShift,
+    isAdmin, onlyAdmin, soleAdmin, runsDesk, ownsDesk, signedIn, askAgain,
+  }
 })
 export const useSession = () => define(pinia)

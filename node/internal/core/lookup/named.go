@@ -1,0 +1,98 @@
+package lookup
+
+import (
+	"errors"
+	"slices"
+	"strings"
+	"sync"
+	"unicode/utf8"
+
+	"github.com/fengqiao/fengqiao/cluster/envelope"
+	"github.com/fengqiao/fengqiao/node/domain"
+	"github.com/fengqiao/fengqiao/node/internal/core/ledger"
+	"github.com/fengqiao/fengqiao/node/internal/core/records"
+	"github.com/fengqiao/fengqiao/node/internal/lib/errs"
+	"github.com/fengqiao/fengqiao/node/internal/lib/seal"
+)
+
+// mostNamings bounds the answers that are remembered.
+const mostNamings = 100_000
+
+// naming asks whether one version of a matter holds a name.
+type naming struct {
+	record   envelope.RecordID
+	last     envelope.OpID
+	appended int
+	name     string
+}
+
+// namings remembers the answers, so that a matter is decrypted once for each change, and not at each request.
+type namings struct {
+	mu      sync.Mutex
+	answers map[naming]bool
+}
+
+func (n *namings) get(q naming) (named, known bool) {
+	n.mu.Lock()
+	defer n.mu.Unlock()
+	named, known = n.answers[q]
+	return named, known
+}
+
+func (n *namings) put(q naming, named bool) {
+	n.mu.Lock()
+	defer n.mu.Unlock()
+	if n.answers == nil || len(n.answers) >= mostNamings {
+		n.answers = map[naming]bool{}
+	}
+	n.answers[q] = named
+}
+
+// namesPerson reports whether the report of a matter holds somebody's full name. A matter that fails to load does.
+func (b *Lookup) namesPerson(def *domain.Definition, r *domain.Record, user envelope.RecordID) bool {
+	name, known := b.PersonalName(user)
+	if !known || utf8.RuneCountInString(name) < 2 {
+		return !known
+	}
+	if named, known := b.namings.get(naming{r.ID, r.LastA, len(r.Appended), name}); known {
+		return named
+	}
+	r, err := b.Ledger.Record(r.ID) // The caller's record may be a preview, whose new texts cannot be opened.
+	if errors.Is(err, errs.ErrNotFound) {
+		return false
+	}
+	var texts []string
+	if err == nil {
+		texts, err = b.reportedTexts(def, r)
+	}
+	if err != nil {
+		b.Ledger.Log.Error("a matter cannot be checked for the name of somebody on the roster", "error", err)
+		return true
+	}
+	named := slices.ContainsFunc(texts, func(text string) bool { return strings.Contains(text, name) })
+	b.namings.put(naming{r.ID, r.LastA, len(r.Appended), name}, named)
+	return named
+}
+
+// reportedTexts returns what was reported and added from outside. It leaves out who reported it and what was done about it.
+func (b *Lookup) reportedTexts(def *domain.Definition, r *domain.Record) (texts []string, err error) {
+	var fields []envelope.SealedField
+	for _, path := range slices.Concat(def.Search.Text, records.PathsOf(r, def.Search.Names)) {
+		if f, has := r.SealedAt(path, seal.Full); has && !slices.Contains([]string{"reporter_name", "result", "reply"}, path) {
+			fields = append(fields, f)
+		}
+	}
+	for i := range r.Appended {
+		if note := records.FullValue(r.Appended[i].Sealed, domain.InNote); note != nil && IsReportedNote(&r.Appended[i]) {
+			fields = append(fields, *note)
+		}
+	}
+	for _, f := range fields {
+		text, err := b.Ledger.Open(r, f)
+		if err != nil && !ledger.Unreadable(err) {
+			return nil, err
+		}
+		texts = append(texts, text)
+	}
+	return texts, nil
+}
