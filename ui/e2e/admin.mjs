@@ -113,7 +113,7 @@ export default async function ({ url, context, signIn, test }) {
     await sheet.getByRole('heading', { name: '枫桥镇综治中心主机验收单' }).waitFor()
     await lookAtPrint(page, 'acceptance-sheet')
     const text = await sheet.innerText()
-    const [passed, failed] = [/✓ 通过/g, /▲ 未通过/g].map((mark) => text.match(mark)?.length ?? 0)
+    const [passed, failed] = [/✓ 通过|○ 注意/g, /▲ 未通过/g].map((mark) => text.match(mark)?.length ?? 0)
     assert(passed > 3 && text.includes(`自检 ${passed + failed} 项，${failed ? `${failed} 项未通过` : '全部通过'}`), text)
     assert(!(await page.locator('button:visible, input:visible').count()), 'controls are printed')
     await page.context().close()

@@ -137,7 +137,7 @@ export default async function ({ root, port, context, test }) {
         await p.locator('form', { hasText: post }).getByText(name).waitFor()
       }
       await look(p, 'duties')
-      const [, username, first] = /用户名 (\S+)，初始密码 (\S+)。/.exec(await p.locator('form', { hasText: '安全管理员' }).innerText())
+      const [, username, first] = /用户名 (\S+?)，初始密码 (\S+?)。/.exec(await p.locator('form', { hasText: '安全管理员' }).innerText())
       const security = await (await desk()).newPage()
       await firstSignIn(security, url, username, first)
       await enrol(security, 'security')

@@ -35,7 +35,7 @@ export default async function ({ url, context, signIn, test }) {
     await until('closed matters too', async () => (await total(p)) > open)
     await button(p, '登记时间').click()
     await until('the oldest first', async () => {
-      const times = await rows(p).locator('td:nth-child(7)').allInnerTexts()
+      const times = await rows(p).locator('td:nth-child(8)').allInnerTexts()
       return times.length > 1 && times.join() === [...times].sort().join()
     })
     await choose(p, 'filter-village', '枫源村')

@@ -88,7 +88,7 @@ export const t = dictionary({
   'acceptance.address': { zh: '访问地址', en: 'Address' },
   'acceptance.machine': { zh: '硬件', en: 'Hardware' },
   'admin.separate': { zh: '分给三个人', en: 'Separate them' },
-  'acceptance.notice': { zh: '注意', en: 'Note' },
+  'acceptance.notice': { zh: '○ 注意', en: '○ Note' },
   'acceptance.passed': { zh: '✓ 通过', en: '✓ Passed' },
   'acceptance.failed': { zh: '▲ 未通过', en: '▲ Failed' },
   'acceptance.allPassed': { zh: '自检 {n} 项，全部通过。', en: 'All {n} checks passed.' },
