@@ -299,7 +299,7 @@ func TestDirectoryIsSharedWhenTheLevelRises(t *testing.T) {
 	enter(p.owner, "曾小试", "01")
 	enter(p.other, "曾小试", "07") // The same person may serve two townships.
 	p.settle()
-	if got := listed(p.other, p.mediator, ""); len(got) != 1 {
+	if got := listed(p.other, p.mediator, "zxs"); len(got) != 1 {
 		t.Errorf("at level 2 a township lists %v", got)
 	}
 	p.must(p.county.County().RaiseLevel(t.Context(), envelope.Level, false))

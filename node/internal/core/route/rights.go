@@ -69,7 +69,7 @@ var (
 	// guestPermissions are about the caller's own organisation on all their routes, but for hostRoutes.
 	guestPermissions = []Permission{Session, "matters", "alarms", "desk", "reports", "digest", "figures", "calls", "rounds", "registers",
 		"analysis", "practice", "assess", "assessed", "archive", "archive_request", "archive_decision", "systems",
-		"approve_systems", "health", "retention", "processing", "hand_over", "modules"}
+		"approve_systems", "health", "retention", "processing", "hand_over", "modules", "account_changes"}
 	hostRoutes = []string{"getStick", "putStick", "settleLostDecision"}
 	// guestRoutes are about the caller's own organisation, though others of their permission are not.
 	guestRoutes = []string{

@@ -212,8 +212,8 @@ func levelFields(event *domain.Record, note domain.Entry) map[string]any {
 			fields[fieldWarning] = nil
 		}
 	}
-	untouched := event.State == event.Steps[0].To && len(event.Children) == 0 && !records.Responded(event) &&
-		!editedSince(event, records.FieldUrgency, 0)
+	takenUp := slices.ContainsFunc(records.StandingSteps(event), func(e domain.Entry) bool { return e.To != "" && e.To != event.Steps[0].To })
+	untouched := !takenUp && len(event.Children) == 0 && !records.Responded(event) && !editedSince(event, records.FieldUrgency, 0)
 	if urgency != "" && untouched && records.Graver(event.Text(records.FieldUrgency), urgency) {
 		fields[records.FieldUrgency] = urgency
 	}
