@@ -42,7 +42,9 @@ func plainHeading(heading string) string {
 	return inBrackets.ReplaceAllString(strings.Join(strings.Fields(width.Fold.String(heading)), ""), "")
 }
 
-func isMobile(heading string) bool { return strings.Contains(heading, "手机") || strings.Contains(heading, "长号") }
+func isMobile(heading string) bool {
+	return strings.Contains(heading, "手机") || strings.Contains(heading, "长号")
+}
 
 // personColumns finds the people in a sheet of units. A telephone is theirs if its heading says so, or if it follows their name.
 // A mobile number is a person's also further on, and goes before any other.
