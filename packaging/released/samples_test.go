@@ -120,6 +120,10 @@ func check(t *testing.T, dir string) {
 	}
 }
 
+// renamed are the cells of exports whose new words the changelog names.
+var renamed = strings.NewReplacer(",已报公安,", ",已上报激化风险,", ",指挥室坐席,", ",值班员,", ",站办所人员,", ",站所人员,", ",站办所,", ",站所,",
+	",办结待核实,", ",待核实,", ",当场办结,", ",已当场处理,", ",核实通过,", ",待办结,")
+
 // same compares what a box shows and exports with what was stored beside it.
 func same(t *testing.T, store string, n *node.Node, home, like string) {
 	t.Helper()
@@ -152,7 +156,7 @@ func same(t *testing.T, store string, n *node.Node, home, like string) {
 		if err = errors.Join(err, door.Fetch(t.Context(), "export", control.Export{List: name, Format: "csv"}, &got)); err != nil {
 			t.Fatal(err)
 		}
-		want = bytes.Replace(want, []byte(",已报公安,"), []byte(",已上报激化风险,"), 1) // The changelog names this heading.
+		want = []byte(renamed.Replace(string(want)))
 		if before := columns(t, want, 0); !reflect.DeepEqual(before, columns(t, got.Bytes(), len(before[0]))) {
 			t.Errorf("store %s: the list %s was\n%s and is\n%s", store, name, want, got.Bytes())
 		}
