@@ -15,9 +15,9 @@ const (
 	telling, farPair, hinting, halfPair = 16, 10, 5, 2 // what a rule counts; a topic needs as much as a hint
 	typeEmergency                       = "07"
 
-	alike      = 3 * telling // what it counts to be just like a topic's examples
-	leastAlike = hinting     // what a topic needs of that without any word
-	fullLength = 12          // characters; a shorter text resembles examples by chance, and its likeness counts less
+	alike       = 3 * telling // what it counts to be just like a topic's examples
+	leastAlike  = hinting     // what a topic needs of that without any word
+	leastLength = 12          // characters; a shorter text resembles examples only by chance
 )
 
 // landmarks follow a thing that is named only to say where something else is.
@@ -205,7 +205,10 @@ func Of(title, description, village string) Match {
 	}
 	byWords := slices.Clone(scores)
 	for at, score := range learned().Scores(whole) {
-		likeness := int(alike*score) * min(len(whole), fullLength) / fullLength
+		likeness := 0
+		if len(whole) >= leastLength {
+			likeness = int(alike * score)
+		}
 		switch emergency := all[at].Type == typeEmergency; {
 		case emergency && best[at].weight >= telling:
 			scores[at] += alike // Its examples are few, and must not lose to those of the thing that burns.
