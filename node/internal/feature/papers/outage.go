@@ -325,7 +325,7 @@ func (v *viewer) outagePhones(context.Context) ([]printing.Block, error) {
 	}
 	var lines []line
 	for id, acc := range v.view.Policy.Accounts {
-		business := slices.ContainsFunc(acc.Grants, func(g domain.Grant) bool { return !slices.Contains(domain.AdminRoles(), g.Role) })
+		business := domain.DoesCasework(acc.Grants)
 		phone := ""
 		if business && acc.InService() {
 			phone = v.app.Directory.OfficePhone(id)

@@ -70,7 +70,7 @@ func (b *Registers) routes() []route.Route {
 	forStaff := func(r route.Route) route.Route {
 		r.Method, r.Permission, r.Status = http.MethodGet, "registers", http.StatusOK
 		for _, role := range domain.Roles() {
-			if !domain.Excludes(role, domain.RoleLeader) {
+			if !domain.IsAdmin(role) {
 				r.Who = append(r.Who, role)
 			}
 		}

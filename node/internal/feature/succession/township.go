@@ -53,7 +53,7 @@ func (s *service) townshipMatters(p *policy.Policy, from string) (all []parcel, 
 
 func townshipStaff(p *policy.Policy, township string) []*policy.Account {
 	return accountsAt(p, func(g domain.Grant) bool {
-		return p.TenantOf(g.Organisation) == township && !slices.Contains(domain.AdminRoles(), g.Role)
+		return p.TenantOf(g.Organisation) == township && !domain.IsAdmin(g.Role)
 	})
 }
 
