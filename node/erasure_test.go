@@ -266,7 +266,7 @@ func TestRestoredTownshipErasesNothingBeforeItHasCaughtUp(t *testing.T) {
 	p.expectErasedAfter(matter.ErasingWait)
 	p.line.set(false)
 	until(t, "the erasure stays held", func() bool {
-		caughtUp(t, func() error { return p.Box.Ledger.Added.Jobs.RunNow(t.Context(), "erasing.catch_up") })
+		succeed(t, p.Box.Ledger.Added.Jobs.RunNow(t.Context(), "erasing.catch_up"))
 		return len(p.pass(0)) > 0
 	})
 	p.expectErasedAfter(0, "wanted")

@@ -111,7 +111,7 @@ func TestJoiningKeepsDetailsThatTheCountyLacks(t *testing.T) {
 		})
 	}
 	amend(county, map[string]any{"abbr": "同", "phone": nil})
-	caughtUp(t, func() error { return county.Box.Ledger.Added.Jobs.RunNow(t.Context(), "divisions.take") })
+	succeed(t, county.Box.Ledger.Added.Jobs.RunNow(t.Context(), "divisions.take"))
 	if o := county.Box.Ledger.Policy.Load().ByCode[code]; o.Abbr != "同" || o.Phone != "" {
 		t.Errorf("the county's correction became %q and %q", o.Abbr, o.Phone)
 	}

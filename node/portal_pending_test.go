@@ -177,7 +177,7 @@ func TestReportThatOnlyALostBoxHadIsFetchedAgain(t *testing.T) {
 	w.report(t, townA, "桥面塌陷")
 	id := town.onlyEvent(t).ID
 	town.backUpAndKeep(t) // In a county a backup is not enough, because a replacement starts from the county's data.
-	caughtUp(t, func() error { return town.Box.Ledger.Added.Jobs.RunNow(t.Context(), "portal.release") })
+	succeed(t, town.Box.Ledger.Added.Jobs.RunNow(t.Context(), "portal.release"))
 	if town.stop(t); w.empty() {
 		t.Fatal("the portal deleted a report that only one box has")
 	}
@@ -201,7 +201,7 @@ func TestBoxAloneReleasesAfterBackupOrThirtyDays(t *testing.T) {
 	image := box.diskImage(t)
 	w.report(t, townA, "路灯坏了")
 	box.onlyEvent(t)
-	caughtUp(t, func() error { return box.Box.Ledger.Added.Jobs.RunNow(t.Context(), "portal.release") })
+	succeed(t, box.Box.Ledger.Added.Jobs.RunNow(t.Context(), "portal.release"))
 	if box.stop(t); w.empty() {
 		t.Fatal("the portal deleted a report that is in no backup")
 	}
@@ -210,7 +210,7 @@ func TestBoxAloneReleasesAfterBackupOrThirtyDays(t *testing.T) {
 	box.onlyEvent(t)
 	until(t, "the portal keeps a report for ever", func() bool {
 		box.clock.ahead.Add((24 * time.Hour).Milliseconds())
-		caughtUp(t, func() error { return box.Box.Ledger.Added.Jobs.RunNow(t.Context(), "portal.release") })
+		succeed(t, box.Box.Ledger.Added.Jobs.RunNow(t.Context(), "portal.release"))
 		return w.empty()
 	})
 	if days := box.clock.ahead.Load() / (24 * time.Hour).Milliseconds(); days < 30 {

@@ -125,16 +125,9 @@ func (w *town) report(who, kind string, fields map[string]any) *domain.Record {
 	return r
 }
 
-func (w *town) search(who string, q service.SearchQuery) (out api.SearchResult) {
+func (w *town) search(who string, q service.SearchQuery) api.SearchResult {
 	w.t.Helper()
-	until(w.t, "the index stays behind for "+q.Text, func() bool { // A busy machine's index may need more than one wait.
-		var err error
-		if out, err = w.node.Box.Search(w.t.Context(), w.people[who], q); err != nil {
-			w.t.Fatalf("%q by %s: %v", q.Text, who, err)
-		}
-		return out.IndexedTo >= out.Head && !out.Partial
-	}, &out)
-	return out
+	return searchAt(w.t, whole.Of(w.node.Box), w.people[who], q)
 }
 
 func found(out api.SearchResult) []string {

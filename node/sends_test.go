@@ -2,7 +2,6 @@ package node_test
 
 import (
 	"encoding/json"
-	"errors"
 	"io"
 	"net/http"
 	"net/http/httptest"
@@ -66,12 +65,7 @@ func (r *receiver) await(t *testing.T, text string) {
 // invoke calls an operation about the record with the given id, if it is about one.
 func (b *countyBox) invoke(t *testing.T, c service.Caller, operation, id string, in, out any) {
 	t.Helper()
-	var err error
-	until(t, "the store stays behind", func() bool {
-		err = b.Box.Call(t.Context(), c, operation, map[string]string{"id": id}, in, out)
-		return !errors.Is(err, service.ErrBehind)
-	})
-	if err != nil {
+	if err := b.Box.Call(t.Context(), c, operation, map[string]string{"id": id}, in, out); err != nil {
 		t.Fatalf("%s: %v %+v", operation, err, err)
 	}
 }
@@ -191,8 +185,8 @@ func (b *countyBox) tries(t *testing.T) int {
 func (b *countyBox) runJobs(t *testing.T, names ...string) {
 	t.Helper()
 	for _, name := range names {
-		caughtUp(t, func() error { return b.Box.Ledger.Sync(t.Context()) })
-		caughtUp(t, func() error { return b.Box.Ledger.Added.Jobs.RunNow(t.Context(), name) })
+		succeed(t, b.Box.Ledger.Sync(t.Context()))
+		succeed(t, b.Box.Ledger.Added.Jobs.RunNow(t.Context(), name))
 	}
 }
 

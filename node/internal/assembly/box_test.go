@@ -153,8 +153,6 @@ func (b *testBox) openAs(o ledger.Options) {
 // idle runs the jobs that are due by the test's clock, until none is.
 func (b *testBox) idle() {
 	b.t.Helper()
-	// On a busy machine one transaction can take longer than a reader waits for it.
-	fixture.Until(b.t, "the store stays behind", func() bool { return !errors.Is(b.Ledger.Sync(context.Background()), errs.ErrBehind) })
 	if err := b.Ledger.Added.Jobs.RunUntilIdle(context.Background()); err != nil {
 		b.t.Fatal(err)
 	}

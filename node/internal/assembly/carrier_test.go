@@ -3,6 +3,7 @@ package assembly
 import (
 	"context"
 	"encoding/json"
+	"errors"
 	"fmt"
 	"os"
 	"path/filepath"
@@ -20,6 +21,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/core/lookup"
 	"github.com/fengqiao/fengqiao/node/internal/core/matter"
 	"github.com/fengqiao/fengqiao/node/internal/core/view"
+	"github.com/fengqiao/fengqiao/node/internal/lib/errs"
 	"github.com/fengqiao/fengqiao/node/internal/testkit/fixture"
 )
 
@@ -234,6 +236,21 @@ func TestListsShowWhatIsAnswered(t *testing.T) {
 	}
 	release()
 	b.check()
+}
+
+// A slow store is no failure, whether a job, a check or a person waits for it. Only the end of the box ends the wait.
+func TestWaitingForASlowStoreDoesNotGiveUp(t *testing.T) {
+	t.Parallel()
+	synctest.Test(t, func(t *testing.T) {
+		l := newBox(ledger.Options{}).Ledger
+		l.Flow.Overlay = ledger.NewOverlay(0)
+		l.Flow.Carrier.Add(&ledger.Load{})
+		time.AfterFunc(time.Hour, func() { close(l.Lifecycle.Carried) })
+		start := time.Now()
+		if err := l.Sync(t.Context()); !errors.Is(err, errs.ErrStopping) || time.Since(start) != time.Hour {
+			t.Errorf("after %s: %v", time.Since(start), err)
+		}
+	})
 }
 
 // TestCarrierForgetsNothingNewer: of a record that changed while an earlier

@@ -147,7 +147,7 @@ func (r *CheckReport) checkFiles(
 }
 
 func (b *Box) checkStore(ctx context.Context, r *CheckReport, o CheckOptions) (err error) {
-	if err := b.Ledger.WaitForStore(ctx); err != nil {
+	if err := b.Ledger.Sync(ctx); err != nil {
 		return err
 	}
 	agreed, err := b.Ledger.AgreedFiles()

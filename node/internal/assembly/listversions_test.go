@@ -28,7 +28,7 @@ func TestRaisedListsAreDerivedAgain(t *testing.T) {
 	key := records.KeyOf("zz-test")
 	listed := func() int {
 		t.Helper()
-		if err := b.Ledger.WaitForStore(context.Background()); err != nil {
+		if err := b.Ledger.Sync(context.Background()); err != nil {
 			t.Fatal(err)
 		}
 		page, err := b.Ledger.Store.Scan(key, nil, false, 10)
@@ -67,7 +67,7 @@ func TestListsOfAnEarlierReleaseAreDerivedAgain(t *testing.T) {
 	t.Parallel()
 	b := newTestBox(t)
 	r := b.report("grid", "两家争水")
-	if err := b.Ledger.WaitForStore(context.Background()); err != nil {
+	if err := b.Ledger.Sync(context.Background()); err != nil {
 		t.Fatal(err)
 	}
 	then := store.Derived{Index: [][]byte{records.At(records.KeyOf("h", r.Holder), 1, r.ID)}}
@@ -93,7 +93,7 @@ func TestCheckFinishesDerivingDueTimes(t *testing.T) {
 		b.idle()
 		before := store.Derived{Index: [][]byte{records.At(records.KeyOf("h", r.Holder), 1, r.ID)}}
 		batch := store.Batch{Rederive: true, Rows: []store.Row{{Record: r, Derived: before}}}
-		if err := errors.Join(b.Ledger.WaitForStore(t.Context()), b.Ledger.Store.Stage(batch), b.Ledger.Store.Commit(1)); err != nil {
+		if err := errors.Join(b.Ledger.Sync(t.Context()), b.Ledger.Store.Stage(batch), b.Ledger.Store.Commit(1)); err != nil {
 			t.Fatal(err)
 		}
 		o := CheckOptions{Journals: b.Ledger.Opts.Journals, Progress: func(string, int64, int64) {}}

@@ -36,7 +36,7 @@ func (b *testBox) restartWith(lists []ledger.Lists) {
 
 func (b *testBox) expectIndexed(want int) {
 	b.t.Helper()
-	fixture.Must(b.t, b.Ledger.WaitForStore(b.t.Context()))
+	fixture.Must(b.t, b.Ledger.Sync(b.t.Context()))
 	if hits, err := b.Ledger.Store.Scan(records.KeyOf("zz-test"), nil, false, 10); err != nil || len(hits) != want {
 		b.t.Fatalf("%d events are listed, want %d: %v", len(hits), want, err)
 	}

@@ -22,6 +22,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/core/store"
 	"github.com/fengqiao/fengqiao/node/internal/core/view"
 	"github.com/fengqiao/fengqiao/node/internal/lib/errs"
+	"github.com/fengqiao/fengqiao/node/internal/testkit/fixture"
 	"github.com/fengqiao/fengqiao/packaging/lossyfs"
 	"github.com/fengqiao/fengqiao/packaging/test/scale"
 )
@@ -287,9 +288,13 @@ func TestFaultStoreWaitsForRoom(t *testing.T) {
 			kept = append(kept, r.ID)
 		}
 	}
-	ctx, cancel := context.WithTimeout(context.Background(), 200*time.Millisecond)
-	behind := b.Ledger.Sync(ctx) != nil
-	cancel()
+	ctx, cancel := context.WithTimeout(context.Background(), fixture.Patience)
+	defer cancel()
+	err = b.Ledger.Sync(ctx)
+	behind := errors.Is(err, errs.ErrBehind)
+	if err != nil && !behind {
+		t.Fatalf("whoever waits for the store is not told that it has no room: %v", err)
+	}
 	if len(kept) > 0 && !behind {
 		t.Log("the store found room for everything in its own free pages")
 	}

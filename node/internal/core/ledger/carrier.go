@@ -28,7 +28,6 @@ const (
 	maxCommitOps = MaxLagOps / 2
 	maxStageOps  = 2048
 	maxLayers    = 16 // staged batches before the carrier's rest ends
-	settleLimit  = 2 * time.Second
 	// carryRest is how long answered groups gather before the next store
 	// transaction while nobody waits for them: each transaction syncs twice,
 	// on the disk that the journal wants.
@@ -204,6 +203,7 @@ type carrier struct {
 	through uint64        // how many the file has had
 	wake    chan struct{} // something waits
 	hurried chan struct{} // somebody waits for the file
+	refused chan struct{} // closed when the next transaction finds no room
 
 	committing sync.Mutex // held until everyone who follows a commit has been told of it
 }
@@ -220,6 +220,7 @@ type Load struct {
 
 func newCarrier(o Options) *carrier {
 	c := &carrier{staged: maxStageOps, commit: maxCommitOps, wake: make(chan struct{}, 1), hurried: make(chan struct{}, 1)}
+	c.refused = make(chan struct{})
 	if o.Part > 0 {
 		c.staged, c.commit = uint64(o.Part), uint64(o.Part)
 	}
@@ -277,6 +278,20 @@ func (c *carrier) Counts() (through, staged uint64) {
 	return c.through, c.through + uint64(len(c.loads))
 }
 
+// nextRefusal returns a channel that is closed when a transaction next finds the disk full.
+func (c *carrier) nextRefusal() <-chan struct{} {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	return c.refused
+}
+
+func (c *carrier) noteRefusal() {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	close(c.refused)
+	c.refused = make(chan struct{})
+}
+
 // waiting sums up what is staged and not in the file.
 func (c *carrier) waiting() (ops uint64, size int) {
 	c.mu.Lock()
@@ -323,38 +338,33 @@ func (b *Ledger) stage() error {
 	return nil
 }
 
-// Sync waits until the store's file has everything answered or derived
-// again before the call, at most two seconds.
+// Sync waits until the store's file has everything answered or derived again before the call. It has no time limit,
+// since a disk that does not answer ends the box. It returns errs.ErrBehind only while the disk is full.
 func (b *Ledger) Sync(ctx context.Context) error {
 	if err := b.Refresh(); err != nil {
 		return err
 	}
 	_, want := b.Flow.Carrier.Counts()
-	limit := time.NewTimer(settleLimit)
-	defer limit.Stop()
-	for {
+	// The first refusal may be that of a transaction which began before the call, when there was less room.
+	for refusals, stopped := 0, false; ; {
 		_, moved := b.Flow.Overlay.Lag()
-		if through, _ := b.Flow.Carrier.Counts(); through >= want {
+		switch through, _ := b.Flow.Carrier.Counts(); {
+		case through >= want:
 			return nil
+		case stopped:
+			return errs.ErrStopping
+		case refusals > 1:
+			return errs.ErrBehind
 		}
 		b.FlushSoon()
 		select {
 		case <-moved:
-		case <-limit.C:
-			return errs.ErrBehind
+		case <-b.Flow.Carrier.nextRefusal():
+			refusals++
+		case <-b.Lifecycle.Carried:
+			stopped = true
 		case <-ctx.Done():
 			return ctx.Err()
-		}
-	}
-}
-
-// WaitForStore waits until the store has every committed write, for as long as the store makes progress.
-func (b *Ledger) WaitForStore(ctx context.Context) error {
-	for {
-		before, _ := b.Flow.Carrier.Counts()
-		err := b.Sync(ctx)
-		if after, _ := b.Flow.Carrier.Counts(); !errors.Is(err, errs.ErrBehind) || after == before {
-			return err
 		}
 	}
 }
@@ -447,6 +457,7 @@ func (b *Ledger) commitSoon(loads []*Load) bool {
 			return false
 		}
 		b.Log.Warn("the store waits for room on the disk", "err", errors.Join(err, b.Storage.Space.Spend()))
+		b.Flow.Carrier.noteRefusal()
 		select {
 		case <-time.After(fullRetry):
 		case <-b.Lifecycle.Closing:

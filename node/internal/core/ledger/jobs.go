@@ -36,7 +36,7 @@ func (b *Ledger) recordOrNil(id envelope.RecordID) (*domain.Record, error) {
 
 // flush waits until the store has every answered write, and the jobs that follow commits have been woken.
 func (b *Ledger) flush(ctx context.Context) error {
-	err := b.WaitForStore(ctx)
+	err := b.Sync(ctx)
 	if err == nil {
 		b.Flow.Carrier.committing.Lock()
 		defer b.Flow.Carrier.committing.Unlock()

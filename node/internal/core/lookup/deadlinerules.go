@@ -42,7 +42,7 @@ func (b *Lookup) FollowDeadlines(ctx context.Context) error {
 	if err := b.deriveClocks(); err != nil {
 		return err
 	}
-	if err := b.Ledger.WaitForStore(context.WithoutCancel(ctx)); err != nil { // A crash must not keep the hash and lose the due times.
+	if err := b.Ledger.Sync(context.WithoutCancel(ctx)); err != nil { // A crash must not keep the hash and lose the due times.
 		return err
 	}
 	return b.Ledger.KV.Put(records.BucketBox, []byte(KeyDeadlines), hash[:], time.Time{})

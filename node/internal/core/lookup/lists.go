@@ -89,7 +89,7 @@ func (b *Lookup) RebuildStaleLists(ctx context.Context) error {
 // renew derives every record again that feeds one of the lists. That takes minutes in a large store, so it takes
 // Flow.Deriving for one chunk at a time, and imports, erasures and calendars get their turn.
 func (b *Lookup) renew(ctx context.Context, stale []ledger.Lists) error {
-	if err := b.Ledger.WaitForStore(context.WithoutCancel(ctx)); err != nil { // what is staged was derived by this release
+	if err := b.Ledger.Sync(context.WithoutCancel(ctx)); err != nil { // what is staged was derived by this release
 		return err
 	}
 	before, err := b.deadlineRules(true)
@@ -104,7 +104,7 @@ func (b *Lookup) renew(ctx context.Context, stale []ledger.Lists) error {
 		return b.refresh(ids)
 	})
 	if err == nil {
-		err = b.Ledger.WaitForStore(context.WithoutCancel(ctx))
+		err = b.Ledger.Sync(context.WithoutCancel(ctx))
 	}
 	if err != nil || !slices.ContainsFunc(stale, func(l ledger.Lists) bool { return l.Feeds == nil }) {
 		return err

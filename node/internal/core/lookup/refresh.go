@@ -29,7 +29,7 @@ func (b *Lookup) Rederive() {
 		defer b.Ledger.Flow.Deriving.Unlock()
 		err := b.deriveClocks()
 		if err == nil {
-			err = b.Ledger.WaitForStore(context.Background())
+			err = b.Ledger.Sync(context.Background())
 		}
 		if err == nil {
 			err = b.Ledger.KV.Put(records.BucketBox, key, rules, time.Time{})
@@ -43,7 +43,7 @@ func (b *Lookup) Rederive() {
 // deriveClocks computes lists and due times of every record with a clock again,
 // a chunk at a time so that people's work goes first.
 func (b *Lookup) deriveClocks() error {
-	if err := b.Ledger.WaitForStore(context.Background()); err != nil { // what is staged was derived before
+	if err := b.Ledger.Sync(context.Background()); err != nil { // what is staged was derived before
 		return err
 	}
 	return b.deriveEach(func(r *domain.Record) bool { return len(r.Clocks) > 0 }, b.refresh)

@@ -96,7 +96,7 @@ func (b *Matters) announce(ctx context.Context, affected []*domain.Record) error
 	if err := b.Lookup.Reindex(ids, true); err != nil {
 		return err
 	}
-	if err := b.Ledger.WaitForStore(ctx); err != nil {
+	if err := b.Ledger.Sync(ctx); err != nil {
 		return err
 	}
 	head, err := b.Ledger.Head()

@@ -35,7 +35,7 @@ type Reader struct {
 // Read counts what is new, and reads. heard names the tenants, and up to when all of
 // each is known. It is errs.ErrBehind while a large box counts for the first time.
 func (t *Tally) Read(ctx context.Context, heard map[string]int64, read func(*Reader) error) error {
-	behind := t.box.Ledger.WaitForStore(ctx)
+	behind := t.box.Ledger.Sync(ctx)
 	if behind != nil && !errors.Is(behind, errs.ErrBehind) {
 		return behind
 	}

@@ -101,9 +101,7 @@ func (c *inventedCounty) flush() {
 	err := c.Ledger.StageBatch(batch)
 	c.Ledger.Flow.Carrier.Add(&ledger.Load{Batch: batch})
 	c.Ledger.Flow.Carrier.Staging.Unlock()
-	for err = cmp.Or(err, errs.ErrBehind); errors.Is(err, errs.ErrBehind); {
-		err = c.Ledger.WaitForStore(context.Background())
-	}
+	err = errors.Join(err, c.Ledger.Sync(context.Background()))
 	if c.rows = nil; err != nil {
 		c.T.Fatal(err)
 	}

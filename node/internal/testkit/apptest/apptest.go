@@ -172,7 +172,7 @@ func (b *Box) Verify() {
 	ctx := context.Background()
 	b.Ledger.Flow.Deriving.Lock()
 	defer b.Ledger.Flow.Deriving.Unlock()
-	if err := b.Ledger.WaitForStore(ctx); err != nil {
+	if err := b.Ledger.Sync(ctx); err != nil {
 		b.T.Fatal(err)
 	}
 	report, err := b.Ledger.Store.Check(ctx, b.Ledger.Derive, nil)

@@ -123,7 +123,7 @@ func (w *world) judgeHistory(routes routeSet) {
 func (w *world) storesAreWhole() {
 	for _, b := range w.boxes {
 		core := b
-		w.check(errors.Join(core.Lookup.FollowDeadlines(w.t.Context()), core.Ledger.WaitForStore(w.t.Context())))
+		w.check(errors.Join(core.Lookup.FollowDeadlines(w.t.Context()), core.Ledger.Sync(w.t.Context())))
 		report, err := core.Ledger.Store.Check(w.t.Context(), core.Ledger.Derive, nil)
 		if w.check(err); len(report.Problems) > 0 {
 			w.fail("0 a store is damaged", "%s", report.Problems)
