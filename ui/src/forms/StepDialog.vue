@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import { computed, nextTick, onMounted, ref, watch } from 'vue'
+import { computed, nextTick, onMounted, ref, shallowRef, watch } from 'vue'
 import FeatureSlot from '../kit/FeatureSlot.vue'
 import ModalDialog from '../kit/ModalDialog.vue'
 import { say } from '../shared/i18n'
@@ -7,6 +7,7 @@ import { useStep, type Given, type StepBody } from '../shared/step'
 import type { Action, RecordView } from '../shared/types'
 import AskList from './AskList.vue'
 import FieldInput from './FieldInput.vue'
+import ResultPhotos from './ResultPhotos.vue'
 import StepAnswer from './StepAnswer.vue'
 import StepIntro from './StepIntro.vue'
 import { useStepLayout } from './steplayout'
@@ -18,7 +19,7 @@ import { t } from './words'
 
 // With `alike` the step is for so many matters: what was said is handed over.
 const props = defineProps<{ record: RecordView; action: Action; given?: Given; alike?: number }>()
-const emit = defineEmits<{ done: [RecordView]; said: [StepBody]; close: [] }>()
+const emit = defineEmits<{ done: [after: RecordView, title?: string]; instead: [Action]; said: [StepBody]; close: [] }>()
 const step = useStep(props.record, props.action, props.given)
 const { inputs, note, errors, changes, busy } = step
 const { declared, text: answer } = step.answer
@@ -41,7 +42,25 @@ const context = computed(() => ({
   record: props.record, action: props.action, asks: step.asks.value, take: step.take, sendTo: dispatches ? sendTo : undefined,
 }))
 
-async function send() {
+// Whoever checks a result has three ways on, each with its button.
+const checks = props.action.step === 'verify' && !props.alike
+const redo = checks && props.record.actions.find((a) => a.step === 'reopen' && a.allowed)
+const closing = checks && step.lists.find((ask) => ask.key === 'then')?.choices?.find((choice) => choice.value === 'close')
+const lists = step.lists.filter((ask) => !closing || ask.key !== 'then')
+
+const takesPhotos = props.action.step === 'resolve' && !props.alike && step.kind.steps.some((s) => s.effect === 'attach')
+const photos = shallowRef<InstanceType<typeof ResultPhotos>>()
+const attaching = ref(false)
+const addToResult = (text: string) => step.set('result', [step.values.value.result, text].filter(Boolean).join('\n'))
+/** Photos go first, so that no result stands without them. */
+async function attachPhotos(): Promise<boolean> {
+  if (!photos.value) return true
+  if (attaching.value || !step.said()) return false
+  attaching.value = true
+  return photos.value.attach().finally(() => { attaching.value = false })
+}
+
+async function send(close = false) {
   if (props.alike) {
     const body = step.said()
     if (body) {
@@ -50,8 +69,9 @@ async function send() {
     }
     return
   }
-  const r = await step.send()
-  if (r) emit('done', r)
+  if (closing) inputs.value.then = close ? closing.value : undefined
+  const r = (await attachPhotos()) && (await step.send())
+  if (r) emit('done', r, closing && close ? closing.title : undefined)
 }
 useSubmitKey(send)
 useAcceptKey(step.protect)
@@ -61,7 +81,10 @@ if (!props.alike) void step.narrow()
 <template>
   <ModalDialog class="step" wide :title="title" @close="emit('close')">
     <el-form label-position="top" class="pile" @submit.prevent>
-      <StepIntro :about="about" :action="action" :accusing="step.accusing" :danger="step.danger" :reviewed="alike ? [] : reviewed" />
+      <StepIntro
+        :about="about" :record="alike ? undefined : record" :action="action" :accusing="step.accusing" :danger="step.danger"
+        :reviewed="alike ? [] : reviewed"
+      />
       <StepAnswer v-if="forUnit && !alike" id="step-wording" v-model="wording" :declared="forUnit" :rows="4" :error="errors.wording" />
       <FeatureSlot v-if="dispatches" at="units" :slots="slots" :context="context" />
       <div ref="body" class="fields" :data-kind="record.kind">
@@ -71,7 +94,8 @@ if (!props.alike) void step.narrow()
           <template #below="{ id }"><StepPhrases :field="id" v-bind="textOf(item)" /></template>
         </FieldInput>
 
-        <AskList v-for="ask in step.lists" :key="ask.key" :ask="ask" :step="step" />
+        <ResultPhotos v-if="takesPhotos" ref="photos" class="whole" :record="record.id" @text="addToResult" />
+        <AskList v-for="ask in lists" :key="ask.key" :ask="ask" :step="step" />
 
         <StepAnswer v-if="declared && !answerLast" v-model="answer" :declared="declared" :error="errors.answer" />
         <el-form-item
@@ -99,7 +123,11 @@ if (!props.alike) void step.narrow()
       </button>
       <span class="grow soft small right">{{ final }}</span>
       <button type="button" class="btn" @click="emit('close')">{{ changes.length ? t('step.drop') : t('common.cancel') }}</button>
-      <button type="button" class="btn send" :class="action.effect === 'erase' ? 'danger' : 'main'" :aria-busy="busy" @click="send">
+      <button v-if="redo" type="button" class="btn" @click="emit('instead', redo)">{{ redo.title }}</button>
+      <button v-if="closing" type="button" class="btn" :aria-busy="busy" @click="send(true)">{{ closing.title }}</button>
+      <button
+        type="button" class="btn send" :class="action.effect === 'erase' ? 'danger' : 'main'" :aria-busy="busy || attaching" @click="send()"
+      >
         {{ changes.length ? t('step.again') : title }} <kbd>Ctrl+Enter</kbd>
       </button>
     </template>

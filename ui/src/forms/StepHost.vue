@@ -23,5 +23,8 @@ const finishOwn = (after: RecordView) =>
     :is="own.view" v-if="open && own" :key="`${open.record.id}/${open.action.step}`" v-bind="ownProps"
     @done="finishOwn" @close="steps.close"
   />
-  <StepDialog v-else-if="open" :key="`${open.record.id}/${open.action.step}`" v-bind="open" @done="steps.finish" @close="steps.close" />
+  <StepDialog
+    v-else-if="open" :key="`${open.record.id}/${open.action.step}`" v-bind="open"
+    @done="(after, title) => steps.finish(after, false, title)" @instead="steps.open" @close="steps.close"
+  />
 </template>

@@ -57,7 +57,7 @@ export function useStepLayout(step: ReturnType<typeof useStep>, record: RecordVi
     return { modelValue: values[item.path] as string | undefined, 'onUpdate:modelValue': (text?: string) => onChange(item.path, text) }
   }
   const reviewed = step.kind.fields
-    .filter((f) => (given.review ?? (action.step === 'verify' ? ['result'] : [])).includes(f.key) && record.fields[f.key])
+    .filter((f) => (given.review ?? (['verify', 'reopen'].includes(action.step) ? ['result'] : [])).includes(f.key) && record.fields[f.key])
     .map((field) => ({ field, value: record.fields[field.key] }))
   // Erasing has a warning of its own, and a correction or a paper can be written again.
   const final = !action.hint && !canUndo(step.kind, record, action) && !['erase', 'amend', 'document'].includes(action.effect)

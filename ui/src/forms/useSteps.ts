@@ -60,11 +60,12 @@ export function useSteps(record: Readonly<Ref<RecordView | null | undefined>>, d
     done(after)
     return after
   }
-  /** Called by the form when its step was taken. A form on a phone gives back the unchanged matter while the step waits. */
-  function finish(after: RecordView, waits = false) {
+  /** Called by the form when its step was taken. A form on a phone gives back the unchanged matter while the step waits.
+   *  One that did more than its step says what in `title`. */
+  function finish(after: RecordView, waits = false, title?: string) {
     const { action, settle } = form.value!
     form.value = undefined
-    settle(taken(action, after, waits))
+    settle(taken({ ...action, title: title ?? action.title }, after, waits))
   }
 
   async function take(action: Action, given?: Given): Outcome {

@@ -16,6 +16,23 @@ export const t = dictionary({
   firstTaken: { zh: '已{first}；“{what}”还没有办理。', en: '“{first}” is done; “{what}” is not.' },
   rest: { zh: '更多（选填）', en: 'More (optional)' },
   innerNote: { zh: '内部说明', en: 'Note for colleagues' },
+  'photos.title': { zh: '办理后的照片', en: 'Photos of the result' },
+  'photos.how': {
+    zh: '聊天里的答复和照片可以直接粘贴（Ctrl+V），照片也可以拖进来',
+    en: 'Paste the answer and its photos from the chat (Ctrl+V), or drop photos here',
+  },
+  'photos.pick': { zh: '选择照片', en: 'Choose photos' },
+  'photos.remove': { zh: '去掉第 {n} 张照片', en: 'Remove photo {n}' },
+  'photos.attached': { zh: '已附上', en: 'Attached' },
+  'photos.most': { zh: '一次最多 {n} 张，多出的没有加上', en: 'A result takes at most {n} photos. The others were not added' },
+  'photos.unread': {
+    zh: '有 {n} 张图片没有粘贴过来，请逐张复制，或拖进来',
+    en: '{n} {n|picture|pictures} did not come with the text. Copy each by itself, or drag it here',
+  },
+  'photos.failed': {
+    zh: '第 {n} 张照片没有传上去，结果还没有记录。请再提交一次，或去掉这张。{why}',
+    en: 'Photo {n} was not uploaded, so the result is not recorded yet. Submit again, or remove the photo. {why}',
+  },
   units: { zh: '推荐单位', en: 'Proposed units' },
   noUnits: { zh: '写下事由后，这里推荐承办单位', en: 'Likely units appear here once the subject is written' },
   chineseOnly: { zh: '只能按中文内容推荐单位，请自行选择', en: 'Proposals work on Chinese text only. Choose a unit yourself' },

@@ -61,7 +61,8 @@ void step.narrow()
   <ModalDialog class="step" :title="title" @close="emit('close')">
     <form id="p-step" class="stack" :data-kind="record.kind" autocomplete="off" novalidate @submit.prevent="send">
       <StepIntro
-        :about="record.title || record.heading" :action="action" :accusing="step.accusing" :danger="step.danger" :reviewed="reviewed"
+        :about="record.title || record.heading" :record="record" :action="action" :accusing="step.accusing" :danger="step.danger"
+        :reviewed="reviewed"
       />
       <StepAnswer v-if="forUnit" id="step-wording" v-model="wording" :declared="forUnit" :rows="4" :error="errors.wording" />
       <FeatureSlot v-if="dispatches" at="units" :slots="slots" :context="context" />

@@ -39,7 +39,7 @@ onBeforeUnmount(() => {
 <template>
   <div
     ref="root" class="viewer" role="dialog" aria-modal="true" tabindex="-1" :aria-label="file.name"
-    @keydown.left.stop="turn(-1)" @keydown.right.stop="turn(1)" @keydown.esc.stop="emit('close')"
+    @keydown.left.stop="turn(-1)" @keydown.right.stop="turn(1)" @keydown.esc.stop.prevent="emit('close')"
     @touchstart.passive="touched = $event.changedTouches[0].screenX" @touchend="wiped"
   >
     <p class="row">

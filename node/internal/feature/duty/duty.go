@@ -46,7 +46,7 @@ func (b *Duty) register(reg *app.Registry) {
 	reg.RecordSection(annotateCalls)
 	reg.RecordSection(countHanded)
 	reg.RecordSection(offerClosing)
-	reg.StepHook(app.StepHook{Take: b.resolveAndClose, Rewrite: leaveUnchecked})
+	reg.StepHook(app.StepHook{Take: b.closeToo, Rewrite: leaveOpen})
 	b.joinInbox(reg)
 	reg.Routes(b.routes()...)
 }

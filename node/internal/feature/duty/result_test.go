@@ -28,7 +28,7 @@ func offersClosing(b *apptest.Box, who string, r *domain.Record) bool {
 	page, err := b.View(b.People[who], r.ID)
 	fixture.Must(b.T, err)
 	return slices.ContainsFunc(page.Actions, func(a api.Action) bool {
-		return a.Step == "resolve" && slices.ContainsFunc(a.Asks, func(ask api.Ask) bool { return ask.Key == "then" })
+		return slices.ContainsFunc(a.Asks, func(ask api.Ask) bool { return ask.Key == "then" })
 	})
 }
 
@@ -57,6 +57,30 @@ func TestATelephonedResultIsCheckedAndClosedInOneForm(t *testing.T) {
 	}
 	if waits := b.Take("duty", withStation(b), "resolve", resultThen("wait")); waits.State != "resolved" {
 		t.Fatalf("a result that is checked later left it %s", waits.State)
+	}
+	b.Verify()
+}
+
+func TestAUnitsResultIsCheckedAndClosedInOneForm(t *testing.T) {
+	t.Parallel()
+	b := apptest.New(t)
+	resolved := func() *domain.Record {
+		return b.Take("station", withStation(b), "resolve", matter.Input{Fields: map[string]any{"result": "已修好"}})
+	}
+	then := func(choice string) matter.Input { return matter.Input{Inputs: map[string]any{"then": choice}} }
+	r := resolved()
+	if !offersClosing(b, "duty", r) || offersClosing(b, "grid", r) {
+		t.Fatal("the desk, and not the reporter who may also verify, should be offered to close")
+	}
+	_, err := b.Step(t.Context(), b.People["grid"], r.ID, "verify", "", then("close"))
+	if err == nil || b.MustRecord(r.ID).State != "resolved" {
+		t.Fatalf("the reporter's closing: %v, and it is %s", err, b.MustRecord(r.ID).State)
+	}
+	if after := b.Take("duty", r, "verify", then("close")); after.State != "closed" || len(after.Steps) != len(r.Steps)+2 {
+		t.Fatalf("it is %s after %d steps", after.State, len(after.Steps)-len(r.Steps))
+	}
+	if waits := b.Take("duty", resolved(), "verify", then("wait")); waits.State != "verified" {
+		t.Fatalf("a result that is closed later left it %s", waits.State)
 	}
 	b.Verify()
 }

@@ -1,24 +1,20 @@
 <script setup lang="ts">
-// Copies a link, also over plain HTTP, where browsers offer no clipboard API. If that fails, the link is shown.
+// Copies a link. If that fails, the link is shown.
 import { ref } from 'vue'
+import { copyTextOf } from '../../shared/copy'
 import { t } from './words'
 
-const props = defineProps<{ link: string }>()
+defineProps<{ link: string }>()
+const field = ref<HTMLInputElement>()
 const copied = ref<boolean>()
-function copy() {
-  const field = document.body.appendChild(document.createElement('textarea'))
-  const focused = document.activeElement as HTMLElement | null
-  field.style.position = 'fixed'
-  field.readOnly = true
-  field.value = props.link
-  field.select()
-  copied.value = document.execCommand('copy')
-  field.remove()
-  focused?.focus()
-}
 </script>
 
 <template>
-  <input v-if="copied === false" readonly :value="link" :aria-label="t('copyLink')">
-  <button v-else type="button" class="btn" aria-live="polite" @click="copy">{{ t(copied ? 'linkCopied' : 'copyLink') }}</button>
+  <input
+    ref="field" readonly :value="link" :aria-label="t('copyLink')"
+    v-bind="copied === false ? {} : { class: 'sr', tabindex: -1, 'aria-hidden': true }"
+  >
+  <button v-if="copied !== false" type="button" class="btn" aria-live="polite" @click="copied = copyTextOf(field!)">
+    {{ t(copied ? 'linkCopied' : 'copyLink') }}
+  </button>
 </template>

@@ -15,6 +15,7 @@ export type Send = (message: Message | undefined, files: File[], gone: (file?: F
 import { computed, nextTick, onMounted, ref, shallowRef, watch } from 'vue'
 import { answerStep } from './answer'
 import { DraftKeeper, drafts } from '../drafts'
+import { readPasted } from '../pasted'
 import { useTask } from '../resource'
 import { useReference } from '../stores/reference'
 import type { RecordView } from '../types'
@@ -70,7 +71,7 @@ function onKey(e: KeyboardEvent) {
 }
 
 const mostFiles = 9
-function add(list?: FileList | null) {
+function add(list?: FileList | File[] | null) {
   if (!props.mayAttach || !list?.length) return
   const all = [...files.value, ...Array.from(list)]
   problem.value = all.length > mostFiles ? t('talk.mostFiles', { n: mostFiles }) : ''
@@ -80,8 +81,7 @@ function picked(e: Event) {
   add((e.target as HTMLInputElement).files)
   ;(e.target as HTMLInputElement).value = ''
 }
-/** Text copied from an office program comes with a picture of itself, which is left out. */
-const pasted = ({ clipboardData: data }: ClipboardEvent) => data?.getData('text/plain') || add(data?.files)
+const pasted = (e: ClipboardEvent) => add(readPasted(e.clipboardData).files)
 function dropped(e: DragEvent) {
   if (e.dataTransfer?.files.length) e.preventDefault()
   add(e.dataTransfer?.files)
