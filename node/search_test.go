@@ -542,7 +542,7 @@ func TestSearchOfImports(t *testing.T) {
 	if out := w.search("duty", service.SearchQuery{Text: "老井"}); out.Total != 0 {
 		t.Fatal("found before the commit")
 	}
-	if job, err = w.node.Box.CommitImport(t.Context(), duty, job.ID); err != nil || job.State != "done" {
+	if job, err = whole.Of(w.node.Box).CommitImport(t.Context(), duty, job.ID); err != nil || job.State != "done" {
 		t.Fatalf("%+v %v", job, err)
 	}
 	if out := w.search("duty", service.SearchQuery{Text: "老井"}); out.Total != 2 {

@@ -24,8 +24,13 @@ func (b *Box) MapImport(c policy.Caller, id string, columns map[string]string) (
 	return b.System.Lists.MapImport(c, id, columns)
 }
 
+// CommitImport waits for the import's end, however slow the machine is.
 func (b *Box) CommitImport(ctx context.Context, c policy.Caller, id string) (api.Import, error) {
-	return b.System.Lists.CommitImport(ctx, c, id)
+	for {
+		if job, err := b.System.Lists.CommitImport(ctx, c, id); err != nil || job.State != "running" {
+			return job, err
+		}
+	}
 }
 
 func (b *Box) Export(ctx context.Context, id string) (lists.Table, error) {

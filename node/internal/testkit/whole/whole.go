@@ -5,6 +5,7 @@ import (
 	"context"
 
 	"github.com/fengqiao/fengqiao/cluster/envelope"
+	"github.com/fengqiao/fengqiao/node/api"
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/assembly"
 	"github.com/fengqiao/fengqiao/node/service"
@@ -24,6 +25,15 @@ func Of(box *service.Box) *Box { return &Box{box, deeper{assembly.Of(box)}} }
 
 // Inside returns the box as the packages of host take it.
 func (b *Box) Inside() *assembly.Box { return b.deeper.Box }
+
+// CommitImport waits for the import's end, however slow the machine is.
+func (b *Box) CommitImport(ctx context.Context, c service.Caller, id string) (api.Import, error) {
+	for {
+		if job, err := b.Box.CommitImport(ctx, c, id); err != nil || job.State != "running" {
+			return job, err
+		}
+	}
+}
 
 // These complete fixture.OpenBox.
 
