@@ -424,7 +424,7 @@ func (c *Converter) value(f *Field, s string, cell Cell) (any, *CellError) {
 	case TypePoint:
 		return f.point(s)
 	case TypePhone:
-		if f.Owner != nil && strings.ContainsAny(s, listMarks) { // of several people in one cell
+		if s = WithoutShortNumbers(s); f.Owner != nil && strings.ContainsAny(s, listMarks) { // of several people in one cell
 			list, err := each(s, f.phone)
 			if err != nil {
 				return nil, err

@@ -115,7 +115,11 @@ func contactRows(t *sheet.Table, people *List) (*sheet.Table, []domain.Text, err
 
 // read returns the people of a cell. A number behind a name, or on the next line, is theirs.
 func (c personColumn) read(r sheet.Row) (people []person) {
-	for _, part := range betweenPeople.Split(width.Fold.String(strings.ReplaceAll(r.Cells[c.name].Text, "、", ",")), -1) {
+	parts := func(column int) []string {
+		text := width.Fold.String(strings.ReplaceAll(r.Cells[column].Text, "、", ","))
+		return betweenPeople.Split(sheet.WithoutShortNumbers(text), -1)
+	}
+	for _, part := range parts(c.name) {
 		part = strings.TrimSpace(part)
 		if m := withNumber.FindStringSubmatch(part); m != nil {
 			people = append(people, person{name: plainHeading(m[1]), phone: m[2]})
@@ -128,7 +132,7 @@ func (c personColumn) read(r sheet.Row) (people []person) {
 	if c.phone < 0 || len(people) == 0 {
 		return people
 	}
-	phones := betweenPeople.Split(strings.ReplaceAll(r.Cells[c.phone].Text, "，", ","), -1)
+	phones := parts(c.phone)
 	if len(phones) != len(people) { // The trial refuses a cell with several numbers, and says so.
 		phones = []string{r.Cells[c.phone].Text}
 	}

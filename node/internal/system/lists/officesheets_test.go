@@ -159,6 +159,11 @@ func TestOtherOfficesSheets(t *testing.T) {
 		"a mobile number behind the unit's own": {
 			[]string{"站所名称,负责人,办公电话,手机\n派出所,沈浩,87000001,13900000001\n", "村名,书记,联系电话,手机\n甲溪村,张伟,87000002,13900000002\n"},
 			[]string{"张伟 13900000002 书记 village_cadre@甲溪村", "沈浩 13900000001 负责人 station_officer@派出所"}},
+		"short numbers beside mobile numbers": {
+			[]string{"村名,书记及电话,主任,主任手机\n甲溪村,张伟 13900000001/660001,王芳、何平,13900000002/660002、13900000003/660003\n",
+				"姓名,职务,手机\n刘洋,副书记,13900000009/660009\n"},
+			[]string{"何平 13900000003 主任 village_cadre@甲溪村", "刘洋 13900000009 副书记 leader@枫桥镇",
+				"张伟 13900000001 书记 village_cadre@甲溪村", "王芳 13900000002 主任 village_cadre@甲溪村"}},
 		"a role of the township, given at an office": {
 			[]string{"站所名称\n党政办\n", "姓名,角色,单位\n何平,值班员,党政办\n"}, []string{"何平   duty_officer@枫桥镇"}},
 	} {
