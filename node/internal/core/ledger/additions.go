@@ -11,16 +11,15 @@ import (
 // additions are the hooks through which the ledger calls other parts. They are
 // set before the box opens, and never change after.
 type additions struct {
-	Loads    []func() error // what a part keeps, before the journal is read
-	Jobs     jobs.Scheduler // they run until the box closes
-	Lists    []Lists
-	Guards   []func(t *Turn, op *envelope.Operation, before, after *domain.Record) error // refuse what the fold allows
-	Replayed []func(*Group)                                                              // a group stood in the journal alone
-	Carried  []func(*Load)                                                               // the store's file has these groups
-	Shows    func(envelope.RecordID) bool                                                // somebody looks at how far a record got
-	Left     func(account envelope.RecordID) error                                       // somebody signs in at another box from now on
-	Erasing  []func(envelope.RecordID) error                                             // the keys of a record are destroyed
-	Health   []func() []health.Check                                                     // what people should know of the box
+	Loads   []func() error // what a part keeps, before the journal is read
+	Jobs    jobs.Scheduler // they run until the box closes
+	Lists   []Lists
+	Guards  []func(t *Turn, op *envelope.Operation, before, after *domain.Record) error // refuse what the fold allows
+	Carried []func(*Load)                                                               // the store's file has these groups
+	Shows   func(envelope.RecordID) bool                                                // somebody looks at how far a record got
+	Left    func(account envelope.RecordID) error                                       // somebody signs in at another box from now on
+	Erasing []func(envelope.RecordID) error                                             // the keys of a record are destroyed
+	Health  []func() []health.Check                                                     // what people should know of the box
 
 	Names func(def *domain.Definition, r *domain.Record, user envelope.RecordID) bool // see policy.PolicyBase
 }

@@ -329,9 +329,6 @@ func (b *Ledger) refoldAll(from envelope.Position, parts chan<- struct{}) (err e
 			return err
 		}
 		b.Flow.Overlay.add(g)
-		for _, note := range b.Added.Replayed {
-			note(g)
-		}
 		b.noteReplayedNames(g)
 		b.Clock.NotBefore(g.Ops[len(g.Ops)-1].op.At)
 		if read += int64(len(g.Ops)); b.Opts.Progress != nil {
@@ -356,17 +353,20 @@ func (b *Ledger) journalOptions(from envelope.Position) JournalOptions {
 // box, holds back no more than one transaction: keeping memory full to the end
 // would double its time in collections.
 func (b *Ledger) stageReplayed(parts <-chan struct{}, long bool) (err error) {
+	relieve := func() error {
+		ops, size := b.Flow.Carrier.waiting()
+		if long = long || ops > maxStartOps || size > maxStartBytes; !long {
+			return nil
+		}
+		return b.carryBeyond(maxCommitOps, maxStartBytes)
+	}
 	for range parts {
 		if err == nil {
-			err = b.stage()
-		}
-		ops, size := b.Flow.Carrier.waiting()
-		if long = long || ops > maxStartOps || size > maxStartBytes; long && err == nil {
-			err = b.carryBeyond(maxCommitOps, maxStartBytes)
+			err = b.stagePart(relieve)
 		}
 	}
 	if err == nil {
-		err = b.stage()
+		err = b.stagePart(relieve)
 	}
 	return err
 }

@@ -218,6 +218,9 @@ type Load struct {
 	County []*ordered
 }
 
+// work is what a load costs in memory and in a transaction, in operations. A row that is only derived again counts as one.
+func (l *Load) work() uint64 { return max(l.weight, uint64(len(l.Batch.Rows))) }
+
 func newCarrier(o Options) *carrier {
 	c := &carrier{staged: maxStageOps, commit: maxCommitOps, wake: make(chan struct{}, 1), hurried: make(chan struct{}, 1)}
 	c.refused = make(chan struct{})
@@ -258,8 +261,8 @@ func (c *carrier) next() []*Load {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	n, ops := 0, uint64(0)
-	for n < len(c.loads) && (n == 0 || ops+c.loads[n].weight <= c.commit) {
-		ops += c.loads[n].weight
+	for n < len(c.loads) && (n == 0 || ops+c.loads[n].work() <= c.commit) {
+		ops += c.loads[n].work()
 		n++
 	}
 	return c.loads[:n:n]
@@ -297,7 +300,7 @@ func (c *carrier) waiting() (ops uint64, size int) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	for _, l := range c.loads {
-		ops, size = ops+l.weight, size+l.size
+		ops, size = ops+l.work(), size+l.size
 	}
 	return ops, size
 }
@@ -315,7 +318,11 @@ func (b *Ledger) Refresh() error {
 func (b *Ledger) stage() error {
 	b.Flow.Carrier.Staging.Lock()
 	defer b.Flow.Carrier.Staging.Unlock()
-	groups := b.Flow.Overlay.unstaged()
+	return b.stageGroups(b.Flow.Overlay.unstaged())
+}
+
+// stageGroups stages the oldest groups that are not staged yet.
+func (b *Ledger) stageGroups(groups []*Group) error {
 	if len(groups) == 0 {
 		return nil
 	}

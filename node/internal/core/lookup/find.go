@@ -18,7 +18,7 @@ import (
 func (b *Lookup) ImportRows(id string, want func(*domain.Record) bool) ([]Found, error) {
 	p := b.Ledger.Policy.Load()
 	var out []Found
-	err := b.eachImported(id, func(ids []envelope.RecordID) error {
+	err := b.Ledger.EachImported(id, records.ImportGroup, func(ids []envelope.RecordID) error {
 		for _, id := range ids {
 			r, err := b.Ledger.Record(id)
 			if err != nil {
@@ -33,30 +33,12 @@ func (b *Lookup) ImportRows(id string, want func(*domain.Record) bool) ([]Found,
 	return out, err
 }
 
-// eachImported visits the rows of a job, a group at a time: all records of a
-// long list are more than memory has room for.
-func (b *Lookup) eachImported(id string, visit func([]envelope.RecordID) error) error {
-	for after := []byte(nil); ; {
-		hits, err := b.Ledger.Store.Scan(records.KeyOf("i", id), after, false, records.ImportGroup)
-		if err != nil || len(hits) == 0 {
-			return err
-		}
-		ids := make([]envelope.RecordID, len(hits))
-		for i, h := range hits {
-			ids[i], after = h.ID, h.Key
-		}
-		if err := visit(ids); err != nil {
-			return err
-		}
-	}
-}
-
 // RefreshRows derives the index entries of an import's rows again.
 func (b *Lookup) RefreshRows(id envelope.RecordID) error {
 	if err := b.Ledger.Refresh(); err != nil {
 		return err
 	}
-	return b.eachImported(id.String(), b.refresh)
+	return b.Ledger.EachImported(id.String(), records.ImportGroup, b.refresh)
 }
 
 // PlainValues opens the named fields of a record; what is not there, or was

@@ -7,9 +7,7 @@ import (
 
 	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/node/domain"
-	"github.com/fengqiao/fengqiao/node/internal/core/ledger"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
-	"github.com/fengqiao/fengqiao/node/internal/core/store"
 	"github.com/fengqiao/fengqiao/node/internal/lib/errs"
 )
 
@@ -115,7 +113,7 @@ func (b *Lookup) Reindex(ids []envelope.RecordID, relist bool) error {
 	if len(ids) == 0 {
 		return nil
 	}
-	if err := b.deriveAgain(ids, relist); err != nil {
+	if err := b.Ledger.DeriveAgain(ids, relist); err != nil {
 		return err
 	}
 	for b.Ledger.Flow.Carrier.Many() {
@@ -129,32 +127,5 @@ func (b *Lookup) Reindex(ids []envelope.RecordID, relist bool) error {
 			return errs.ErrStopping
 		}
 	}
-	return nil
-}
-
-// deriveAgain stages what records feed now, as far as they are staged
-// themselves.
-func (b *Lookup) deriveAgain(ids []envelope.RecordID, relist bool) error {
-	b.Ledger.Flow.Carrier.Staging.Lock()
-	defer b.Ledger.Flow.Carrier.Staging.Unlock()
-	batch := store.Batch{Rederive: true, Relist: relist}
-	for _, id := range ids {
-		r, ok, err := b.Ledger.Store.Record(id)
-		if err != nil {
-			return err
-		}
-		if !ok {
-			continue
-		}
-		derived, err := b.Ledger.Derive(r)
-		if err != nil {
-			return err
-		}
-		batch.Rows = append(batch.Rows, store.Row{Record: r, Derived: derived})
-	}
-	if err := b.Ledger.StageBatch(batch); err != nil {
-		return err
-	}
-	b.Ledger.Flow.Carrier.Add(&ledger.Load{Batch: batch})
 	return nil
 }

@@ -33,12 +33,16 @@ func (b *Matters) eachImport(_ context.Context, visit func(envelope.RecordID) er
 	return err
 }
 
-// reindexImport derives the rows of another tenant's import again, because its state decides whether they count.
-func (b *Matters) reindexImport(_ context.Context, r *domain.Record) error {
-	if r.Custodian == b.Ledger.Organisation() {
+// reindexImport derives the rows of an import again, because its state decides whether they count. In a county the job may
+// be another box's, or come back to a box that was restored or replaced.
+func (b *Matters) reindexImport(ctx context.Context, r *domain.Record) error {
+	if r.State == "running" {
 		return nil
 	}
-	return b.Lookup.RefreshRows(r.ID)
+	if err := b.Lookup.RefreshRows(r.ID); err != nil {
+		return err
+	}
+	return b.Ledger.Sync(ctx) // A crash must not keep the consumer's place and lose the rows.
 }
 
 // ProcessArrivals raises the alarms for matters that have come from other boxes, and grants the keys of recalled ones.

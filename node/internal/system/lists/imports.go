@@ -17,7 +17,6 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/app"
 	"github.com/fengqiao/fengqiao/node/internal/core/audit"
 	"github.com/fengqiao/fengqiao/node/internal/core/jobs"
-	"github.com/fengqiao/fengqiao/node/internal/core/ledger"
 	"github.com/fengqiao/fengqiao/node/internal/core/lookup"
 	"github.com/fengqiao/fengqiao/node/internal/core/matter"
 	"github.com/fengqiao/fengqiao/node/internal/core/policy"
@@ -116,17 +115,6 @@ type ImportJobs struct {
 	mu      sync.Mutex
 	list    []*ImportJob
 	Running sync.Mutex // one job writes at a time
-	// replayed jobs stood in the journal behind the store: their rows may
-	// have been derived before the job ended.
-	replayed map[envelope.RecordID]bool
-}
-
-func (i *ImportJobs) noteReplayed(g *ledger.Group) {
-	for id, r := range g.Records {
-		if r.Definition.ID == records.KindImport {
-			i.replayed[id] = true
-		}
-	}
 }
 
 // drop frees what a forgotten job holds, unless it is being written.
@@ -722,15 +710,15 @@ func (b *Lists) settleImport(ctx context.Context, id envelope.RecordID) error {
 // SettleImports ends what a crash left half way: a job that was running is
 // undone, and rows whose figures do not follow yet are derived again.
 func (b *Lists) SettleImports(ctx context.Context) error {
-	jobs := b.ImportJobs.replayed
+	if err := b.Ledger.Refresh(); err != nil {
+		return err
+	}
 	hits, err := b.Ledger.Store.Index(records.KeyOf("w", records.KindImport))
 	if err != nil {
 		return err
 	}
 	for _, h := range hits {
-		jobs[h.ID] = true
-	}
-	for id := range jobs {
+		id := h.ID
 		job, err := b.Ledger.Record(id)
 		if err != nil {
 			return err

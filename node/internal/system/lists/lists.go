@@ -2,7 +2,6 @@
 package lists
 
 import (
-	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/node/internal/app"
 	"github.com/fengqiao/fengqiao/node/internal/core/custody"
 	"github.com/fengqiao/fengqiao/node/internal/core/facts"
@@ -37,8 +36,6 @@ func New(core *view.Views) *Lists {
 }
 
 func (b *Lists) prepare() {
-	b.ImportJobs.replayed = map[envelope.RecordID]bool{}
-	b.Ledger.Added.Replayed = append(b.Ledger.Added.Replayed, b.ImportJobs.noteReplayed)
 	b.Ledger.Added.Erasing = append(b.Ledger.Added.Erasing, b.forgetUploads)
 	b.Views.Routes = append(b.Views.Routes, b.routes()...)
 	b.followCounty()
