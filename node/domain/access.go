@@ -422,6 +422,9 @@ var sightRules = map[Family]map[string][]sightRule{
 // actor stands in one of its relations, and sees the record at all. Whoever
 // sent it on may urge, wherever it lies.
 func MayStep(rules Rules, a envelope.Actor, def *Definition, step *Step, r *Record) bool {
+	if IsUnitAnswer(a) {
+		return mayAnswer(a, def, step, r)
+	}
 	if !slices.Contains(step.Roles, a.Role) {
 		return false
 	}

@@ -22,6 +22,9 @@ func MayStepAt(level uint16, rules Rules, a envelope.Actor, def *Definition, ste
 
 // may reports whether the step is its actor's to take.
 func (f *folding) may(r *Record) bool {
+	if IsUnitAnswer(f.op.Actor) && f.op.Level < LevelUnitAnswers {
+		return false
+	}
 	return MayStepAt(f.op.Level, f.rules, f.op.Actor, f.def, f.step, r) ||
 		f.op.Level >= LevelWords && f.op.Class == envelope.ClassB && MightStep(f.rules, f.op, f.def, f.step, r)
 }

@@ -502,7 +502,9 @@ func (f *folding) moveHolder() {
 	case HolderActor:
 		r.Holder = f.op.Actor.Organisation
 	case HolderSender:
-		r.Holder = cmp.Or(r.Sender, r.Custodian)
+		if r.Holder = cmp.Or(r.Sender, r.Custodian); IsUnitAnswer(f.op.Actor) { // The sender may be the unit that had it before.
+			r.Holder = r.Custodian
+		}
 	case HolderParent:
 		r.Holder = f.parentOf(from)
 	}
@@ -531,7 +533,7 @@ func (f *folding) runClocks() {
 	}
 	for _, id := range f.step.Stop {
 		if f.r.ClockRunning(id) {
-			f.r.Clocks = append(f.r.Clocks, ClockEvent{Clock: id, Kind: ClockStop, At: f.op.At})
+			f.r.Clocks = append(f.r.Clocks, ClockEvent{Clock: id, Kind: ClockStop, At: f.stopTime(id)})
 		}
 	}
 	var started []string

@@ -34,6 +34,9 @@ func (f *folding) checkInputs() *envelope.Verdict {
 		}
 	}
 	for _, s := range f.op.Sealed {
+		if s.Path == InSigner && f.op.Level >= LevelUnitAnswers {
+			continue
+		}
 		field := f.step.input(s.Path)
 		if reserved(s.Path) && s.Path != InNote && s.Path != InName && (field == nil || !field.Sealed()) {
 			return verdict(envelope.Invalid, ReasonField)

@@ -49,6 +49,8 @@ type recordsFromLookup interface {
 	TopicsOf(def *domain.Definition, record *domain.Record) (lookup.Topics, error)
 	// WordingOf returns what the desk confirmed for the units of a report whose reporter is withheld.
 	WordingOf(record *domain.Record) (lookup.Wording, error)
+	// Redact takes the reporter and all telephone numbers out of a text, as far as patterns find them.
+	Redact(record *domain.Record, text string) (string, error)
 	// RedactButPlace takes the reporter out of words that lead to an emergency, unless their name may say where it is.
 	RedactButPlace(record *domain.Record, text string) (string, error)
 	// AccusedOf returns the people whom a record accuses.

@@ -51,6 +51,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/feature/succession"
 	"github.com/fengqiao/fengqiao/node/internal/feature/supervision"
 	"github.com/fengqiao/fengqiao/node/internal/feature/systems"
+	"github.com/fengqiao/fengqiao/node/internal/feature/tasks"
 	"github.com/fengqiao/fengqiao/node/internal/feature/telephone"
 	"github.com/fengqiao/fengqiao/node/internal/feature/tickets"
 	"github.com/fengqiao/fengqiao/node/internal/feature/wall"
@@ -165,5 +166,6 @@ func (b *Box) addParts() {
 	f.Citizens.SendLinks(reg, gateway)
 	open311.New(a, reg, integrations, f.Citizens)
 	answers.New(a, reg)
+	tasks.New(a, reg)
 	handoff.New(a, reg, integrations, f.Papers)
 }

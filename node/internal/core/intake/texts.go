@@ -8,10 +8,13 @@ import (
 	"slices"
 	"strings"
 
+	"golang.org/x/text/unicode/norm"
+
 	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/core/audit"
 	"github.com/fengqiao/fengqiao/node/internal/core/matter"
+	"github.com/fengqiao/fengqiao/node/internal/core/policy"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
 	"github.com/fengqiao/fengqiao/node/internal/lib/errs"
 	"github.com/fengqiao/fengqiao/node/internal/lib/seal"
@@ -303,13 +306,24 @@ func (w *screening) author() (map[string]any, error) {
 	return w.in.matters.Lookup.PlainValues(account, "name", "phone")
 }
 
+func (in Intake) apartKey(request string, from envelope.RecordID, a Addition) string {
+	return fmt.Sprintf("%s/%s/%x", request, from, seal.MAC(in.matters.Ledger.Keys.Requests, []byte(a.text())))
+}
+
+// HeldFrom returns the event that was made of the one text which a request wrote on a record, or nil if that stayed where it was.
+func (in Intake) HeldFrom(sender policy.Caller, from envelope.RecordID, text string) (*domain.Record, error) {
+	a := Addition{Texts: []string{norm.NFC.String(text)}}
+	held, err := in.matters.Ledger.Record(AdditionID(in.apartKey(matter.MessageKey(sender), from, a)))
+	return held, unlessMissing(err)
+}
+
 // draftApart drafts an event with texts that were written on a draft's record. Their author is its reporter.
 func (w *screening) draftApart(d *matter.Draft, texts []matter.SentText, a Addition, rings bool) ([]*matter.Draft, error) {
 	m, r := w.in.matters, w.after(d)
 	for _, t := range texts {
 		a.Texts = append(a.Texts, t.Value)
 	}
-	a.Key, a.Urgency = fmt.Sprintf("%s/%s/%x", w.Key, d.Record, seal.MAC(m.Ledger.Keys.Requests, []byte(a.text()))), "normal"
+	a.Key, a.Urgency = w.in.apartKey(w.Key, d.Record, a), "normal"
 	if _, err := m.Ledger.Record(AdditionID(a.Key)); !errors.Is(err, errs.ErrNotFound) {
 		return nil, err // An earlier write of the same request had these words too.
 	}

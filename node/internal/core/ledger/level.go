@@ -6,6 +6,7 @@ import (
 
 	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/node/domain"
+	"github.com/fengqiao/fengqiao/node/internal/core/records"
 	"github.com/fengqiao/fengqiao/node/internal/lib/errs"
 )
 
@@ -92,6 +93,9 @@ func (t *Turn) levelTo(op *envelope.Operation, r *domain.Record) uint16 {
 	}
 	if op.Open[domain.InShift] != nil && t.Box.Level() >= domain.LevelShiftDesk {
 		return max(level, domain.LevelShiftDesk)
+	}
+	if (domain.IsUnitAnswer(op.Actor) || records.FullValue(op.Sealed, domain.InSigner) != nil) && t.Box.Level() >= domain.LevelUnitAnswers {
+		return max(level, domain.LevelUnitAnswers)
 	}
 	if r == nil || !known {
 		return level

@@ -15,8 +15,8 @@ func (b *Matters) coreAlarmRules() map[string]AlarmRule {
 		"red_card":             {Cause: redCardCause},
 		"offered":              {Cause: whileOffered},
 		records.ReasonReported: {Cause: b.untilReportTaken},
-		records.ReasonRelieved: {Cause: untilHeard},
-		ReasonGraver:           {Cause: untilHeard},
+		records.ReasonRelieved: {Cause: UntilHeard},
+		ReasonGraver:           {Cause: UntilHeard},
 		"difficult":            {Cause: untilTakenUp},
 		"group_petition":       {Cause: untilTakenUp},
 		"instructed":           {Cause: untilTakenUp},
@@ -35,7 +35,8 @@ func untilCleared(a OpenAlarm) (Cause, error) {
 	return CauseWaits, nil
 }
 
-func untilHeard(a OpenAlarm) (Cause, error) {
+// UntilHeard ends an alarm once it is acknowledged.
+func UntilHeard(a OpenAlarm) (Cause, error) {
 	if a.Alarm.State == "acknowledged" {
 		return CauseHandled, nil
 	}

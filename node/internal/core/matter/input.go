@@ -32,6 +32,8 @@ type Input struct {
 	KeepDispatch bool `json:",omitempty"`
 
 	Said string `json:"-"` // words of others, which follow the note: see view.quoteUnapplied
+	// Signer is the name that somebody without an account gave with an answer for a unit.
+	Signer string `json:"-"`
 	// Relay is set if the box writes down the words of a citizen or another system, so that they are screened.
 	Relay Relay `json:"-"`
 }
@@ -85,6 +87,9 @@ func (b *Matters) readInput(p *policy.Policy, by policy.Caller, def *domain.Defi
 	rd.note(step, in.Note)
 	if n := len(rd.Out.Text); in.Said != "" && n > 0 && rd.Out.Text[n-1].Path == domain.InNote {
 		rd.Out.Text[n-1].Value += in.Said
+	}
+	if in.Signer != "" {
+		rd.text(domain.InSigner, &domain.Field{Title: domain.Text{ZH: "姓名", EN: "The name"}}, in.Signer)
 	}
 	if rd.failed != nil {
 		return rd.Out, rd.failed

@@ -65,9 +65,14 @@ func (b *Matters) screen(_ context.Context, w *write) (err error) {
 	if m.Texts = typedTexts(w, m.Drafts); len(m.Texts) == 0 && m.Drafts[0].Outside == nil {
 		return nil
 	}
-	m.Key = w.Caller.User.String() + "/" + cmp.Or(w.Caller.Request, w.Caller.Key, NewRecordID().String())
+	m.Key = MessageKey(w.Caller)
 	w.followUp, err = b.StepHooks.Screen(m)
 	return err
+}
+
+// MessageKey returns Message.Key for a sender's request.
+func MessageKey(c policy.Caller) string {
+	return c.User.String() + "/" + cmp.Or(c.Request, c.Key, NewRecordID().String())
 }
 
 // typedTexts returns each text of the drafts that a person typed, once. A planned write may also carry texts over from other

@@ -231,11 +231,11 @@ func (p *Policy) StepNamed(def *domain.Definition, id string) (*domain.Step, boo
 	return def.StepOrWithdrawal(id)
 }
 
-// IsMachine: the box and root at its terminal are limited by the steps that
-// name their roles, not by what they see.
+// IsMachine: the box, root at its terminal and an answer for a unit are limited by
+// the steps that their roles have, not by what they see.
 func IsMachine(s domain.Subject) bool {
 	return s.User.IsZero() && len(s.Grants) == 1 &&
-		(s.Grants[0].Role == domain.RoleBox || s.Grants[0].Role == domain.RoleTechnician)
+		(s.Grants[0].Role == domain.RoleBox || s.Grants[0].Role == domain.RoleTechnician || domain.IsUnitAnswer(Caller{}.Actor(s.Grants[0])))
 }
 
 // Creator is who reports a new record, zero where none of the grants may. On a shift it is the desk, not their own unit.

@@ -251,7 +251,7 @@ func (p *Policy) Unaware(op *envelope.Operation) bool {
 
 // Granted reports whether the actor holds the role for the organisation.
 func (p *Policy) Granted(a envelope.Actor) bool {
-	if a.Role == domain.RoleBox || a.Role == domain.RoleTechnician {
+	if a.Role == domain.RoleBox || a.Role == domain.RoleTechnician || domain.IsUnitAnswer(a) {
 		return a.User.IsZero()
 	}
 	acc, ok := p.Accounts[a.User]

@@ -22,7 +22,10 @@ func (p *Policy) OfficeOf(c Caller, r *domain.Record) string {
 // stepSetTopic reaches earlier events in the same way, since reports count them by their topic too.
 const stepSetTopic = "set_topic"
 
-// NewerSteps lists the steps that open a matter again or correct its topic, and that its own version
+// StepReplaceLink does too, since the link of an earlier event can get into wrong hands as well.
+const StepReplaceLink = "replace_link"
+
+// NewerSteps lists the steps that open a matter again, correct its topic or replace its link, and that its own version
 // does not know, with the version that does.
 func (p *Policy) NewerSteps(
 	def *domain.Definition,
@@ -35,7 +38,8 @@ func (p *Policy) NewerSteps(
 	for i := range now.Steps {
 		step := &now.Steps[i]
 		opensAgain := closedIn(now, r.State) && step.Effect == domain.Move && step.To != "" && !closedIn(now, step.To)
-		if _, old := def.Step(step.ID); !old && (opensAgain || step.ID == stepSetTopic) && domain.StepFits(now, step, r) {
+		reaches := opensAgain || step.ID == stepSetTopic || step.ID == StepReplaceLink
+		if _, old := def.Step(step.ID); !old && reaches && domain.StepFits(now, step, r) {
 			steps = append(steps, step)
 		}
 	}

@@ -602,6 +602,11 @@ func (v *Viewer) Entry(f lookup.Found, e domain.Entry) (api.TimelineEntry, error
 	} else if title, known := records.LaterMarks[mark]; known {
 		t.Title, e.Inputs = title.In(v.Lang), nil
 	}
+	if domain.IsUnitAnswer(e.Actor) {
+		if err := v.signAnswer(f, &e, &t); err != nil {
+			return t, err
+		}
+	}
 	if adopted {
 		t.Title += v.Say("（由"+v.ActorName(adopter)+"采纳）", " (adopted by "+v.ActorName(adopter)+")")
 		if t.HappenedAt == 0 && late.At < e.At {
@@ -667,6 +672,10 @@ func (v *Viewer) ActorName(a envelope.Actor) string {
 		return v.Say("本机", "System")
 	case domain.RoleTechnician:
 		return v.Say("现场技术员", "Technician")
+	case domain.RoleByLink:
+		return v.Say("通过链接回复", "By link")
+	case domain.RoleByText:
+		return v.Say("通过短信回复", "By text message")
 	}
 	if name, ok := v.Box.Lookup.PersonalName(a.User); ok {
 		return name

@@ -25,6 +25,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/lib/errs"
 	"github.com/fengqiao/fengqiao/node/internal/model/integration"
 	"github.com/fengqiao/fengqiao/node/internal/model/muster"
+	"github.com/fengqiao/fengqiao/node/internal/model/task"
 )
 
 //go:embed kinds
@@ -94,6 +95,7 @@ func New(a *app.App, reg *app.Registry, integrations *integration.Service) *Call
 	b.integrations.AddSender(integration.Sender{Held: b.heldTexts, Wake: func() { ledger.Signal(dispatched); ledger.Signal(carded) }})
 	reg.Job(jobs.Job{Name: "callouts.dispatches", Every: 4 * lookEvery, Wake: dispatched, Run: b.textDispatches, Unchecked: true},
 		jobs.Job{Name: "callouts.cards", Every: 5 * time.Minute, Wake: carded, Run: b.textCards, Unchecked: true})
+	task.Texts.Provide(reg, func(task.Task) ([]task.Texted, error) { return nil, nil }) // The gateway sends no task yet.
 	return b
 }
 

@@ -54,7 +54,7 @@ func (b *Citizens) tellOne(ctx context.Context, tenant string, l *line) error {
 		l.opened = false
 	}
 	if !l.opened {
-		if err := b.all(tenant); err != nil {
+		if err := errors.Join(b.all(tenant), b.allTasks(tenant)); err != nil {
 			return err
 		}
 		l.opened = true
@@ -63,7 +63,7 @@ func (b *Citizens) tellOne(ctx context.Context, tenant string, l *line) error {
 			return err
 		}
 	}
-	return b.answer(ctx, client, tenant, l)
+	return errors.Join(b.tellTasks(ctx, client, tenant, l), b.answer(ctx, client, tenant, l))
 }
 
 // all notes every matter of an organisation that somebody follows. A change may be dated in the future, by a clock that was ahead.

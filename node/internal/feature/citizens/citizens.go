@@ -27,6 +27,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/core/store"
 	"github.com/fengqiao/fengqiao/node/internal/core/view"
 	"github.com/fengqiao/fengqiao/node/internal/model/rounds"
+	"github.com/fengqiao/fengqiao/node/internal/model/task"
 )
 
 // Citizens is the box's side of the window.
@@ -77,6 +78,8 @@ func New(a *app.App, reg *app.Registry) *Citizens {
 	b.portal = reg.Copies(matter.Copy{Outside: b.receiptStands})
 	reg.Index(ledger.Lists{Part: "citizens", Version: 2, Of: followed, Feeds: concernsPortal})
 	reg.Index(ledger.Lists{Part: "citizens.pending", Version: 2, Of: indexPending, Feeds: mayBePending})
+	reg.Index(ledger.Lists{Part: "citizens.tasks", Version: 2, Of: indexTasks, Feeds: hasTaskPages})
+	task.Links.Provide(reg, b.linkOfTask)
 	reg.Receivers(b.receivers)
 	reg.OnCommit(b.changed)
 	reg.Health(b.check)
@@ -108,7 +111,7 @@ func isFollowed(r *domain.Record) bool {
 // concernsPortal reports whether the portal must hear of a record's changes. It must hear of every erasure of a matter with a
 // receipt, since earlier releases let a program clear the mark while the page stayed.
 func concernsPortal(r *domain.Record) bool {
-	return isFollowed(r) || r.Erased && r.Definition.ID != kindSite && hadReceipt(r)
+	return isFollowed(r) || r.Erased && r.Definition.ID != kindSite && (hadReceipt(r) || hasTaskPages(r))
 }
 
 // followed lists such matters under their tenant, by their last change. An erased one is listed under all who may have its page.
@@ -141,6 +144,7 @@ func (b *Citizens) changed(rows []store.Row) {
 		if origin, relation := records.Origin(r); slices.Contains(onReceiptOfOrigin, relation) {
 			b.stale[origin] = struct{}{}
 		}
+		some = b.markTasks(r) || some
 		if asksNotable(r) {
 			b.stale[r.ID], some = struct{}{}, true
 		}
@@ -189,6 +193,9 @@ type line struct {
 	opened bool          // all answers were looked through since the start
 	day    string        // on which enterprises were last told
 
+	tasks      map[envelope.RecordID]struct{} // matters whose task pages are to be put; under Citizens.mu, as is the next
+	lacksTasks bool                           // it is too old to show them
+
 	start      string                     // of the window, as it last said
 	retell     bool                       // it started anew, perhaps from an older disk
 	erased     []envelope.RecordID        // matters whose receipts it still has to delete
@@ -231,7 +238,7 @@ func (b *Citizens) windows() (map[string]*line, error) {
 		at, ok, err := b.pairingOf(tenant)
 		failed = errors.Join(failed, err)
 		if ok && at.address != byStick {
-			now[tenant] = &line{at: at, logged: rate.Sometimes{Interval: logEvery}}
+			now[tenant] = &line{at: at, tasks: map[envelope.RecordID]struct{}{}, logged: rate.Sometimes{Interval: logEvery}}
 		}
 	}
 	b.mu.Lock()

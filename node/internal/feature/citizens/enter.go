@@ -79,6 +79,8 @@ func (b *Citizens) apply(ctx context.Context, caller policy.Caller, r *domain.Re
 		return b.opinion(ctx, caller, r, a)
 	case wire.ActAdvise:
 		return b.advised(ctx, caller, r, a)
+	case wire.ActTask:
+		return b.answerTask(ctx, r, a)
 	case wire.ActCheck:
 		return b.selfChecked(ctx, caller, r, a)
 	case wire.ActFixed:
@@ -117,11 +119,13 @@ func (b *Citizens) additionOf(a *arrival) intake.Addition {
 		text = "企业报告已整改。" + a.Text
 	case wire.ActAdvise:
 		text = "乡贤意见。" + a.Text
+	case wire.ActTask:
+		text = "承办单位" + a.Name + "回复。" + a.answer().Words()
 	case wire.ActRead:
 		text = "企业已阅知通知。"
 	}
 	step := stepMore
-	if a.Act == wire.ActAdvise { // It must not appear on the reporter's receipt.
+	if a.Act == wire.ActAdvise || a.Act == wire.ActTask { // It must not appear on the reporter's receipt.
 		step = records.StepSignal
 	}
 	return intake.Addition{Key: a.key("more"), Step: step, Texts: []string{text}, Confidential: a.Confidential}
@@ -203,6 +207,11 @@ func (b *Citizens) subject(id envelope.RecordID, a *arrival) (*domain.Record, er
 	fromSite := a.Act == wire.ActRead || a.Act == wire.ActCheck || a.Act == wire.ActFixed
 	switch {
 	case a.Act == wire.ActAdvise: // Entering it checks the number.
+		return r, nil
+	case a.Act == wire.ActTask:
+		if _, err := b.linkFor(r, a); err != nil {
+			return nil, err
+		}
 		return r, nil
 	case a.Act == wire.ActOpinion && r.Definition.ID == kindCovenant:
 		if !r.Has(fieldUntil) {
@@ -371,9 +380,12 @@ func (b *Citizens) near(tenant string, at wire.Point) bool {
 
 // attach adds the pictures of a message. Each counts once by its key.
 func (b *Citizens) attach(ctx context.Context, id envelope.RecordID, a *arrival) error {
+	return b.attachAs(ctx, b.app.Commands.SystemCaller(a.tenant), id, a)
+}
+
+func (b *Citizens) attachAs(ctx context.Context, caller policy.Caller, id envelope.RecordID, a *arrival) error {
 	for i, f := range a.Files {
 		one := io.LimitReader(a.files, f.Size)
-		caller := b.app.Commands.SystemCaller(a.tenant)
 		caller.Key = a.key(fmt.Sprint("file ", i))
 		_, err := b.app.Files.Attach(ctx, caller, id, files.Upload{Name: f.Name, Media: f.Media, Body: one})
 		var wrong *errs.InputError

@@ -16,6 +16,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/lib/errs"
 	"github.com/fengqiao/fengqiao/node/internal/lib/seal"
 	"github.com/fengqiao/fengqiao/node/internal/lib/wire"
+	"github.com/fengqiao/fengqiao/node/internal/model/task"
 )
 
 // fetch keeps a line open to each window until one breaks.
@@ -87,6 +88,9 @@ func (b *Citizens) listen(ctx context.Context, tenant string, l *line) error {
 		}
 		l.note(nil, client.Skew())
 		if l.startedAnew(client.Start()) {
+			b.mu.Lock()
+			l.lacksTasks = !client.ShowsTasks()
+			b.mu.Unlock()
 			compared = false
 			ledger.Signal(b.touched)
 		}
@@ -202,7 +206,8 @@ func (b *Citizens) unseal(tenant string, head wire.Head, ahead int64, body io.Re
 }
 
 // keyedParts are the parts of a message that are written under an idempotency key.
-var keyedParts = []string{"more", "rate", "rated", "opinion", "site_read", "check", "fixed", "file 0"}
+var keyedParts = []string{"more", "rate", "rated", "opinion", "site_read", "check", "fixed", "file 0",
+	"task/" + task.PartStep, "task/" + task.PartNote}
 
 // hasKey reports whether the box has written something under an idempotency key.
 func (b *Citizens) hasKey(key string) (bool, error) {

@@ -97,15 +97,25 @@ func (w *linkedTown) pass(d time.Duration) (texts []string) {
 }
 
 // post sends pairs of names and values to the portal's receipt page.
-func (w *linkedTown) post(pairs ...string) string {
+func (w *linkedTown) post(pairs ...string) string { return w.postTo("/receipt", pairs...) }
+
+// postTo sends a form. The value of "pictures" is the content of a file.
+func (w *linkedTown) postTo(path string, pairs ...string) string {
 	w.T.Helper()
 	var body bytes.Buffer
 	form := multipart.NewWriter(&body)
 	for pair := range slices.Chunk(pairs, 2) {
-		w.must(form.WriteField(pair[0], pair[1]))
+		if pair[0] != "pictures" {
+			w.must(form.WriteField(pair[0], pair[1]))
+			continue
+		}
+		file, err := form.CreateFormFile(pair[0], "photo.png")
+		w.must(err)
+		_, err = io.WriteString(file, pair[1])
+		w.must(err)
 	}
 	w.must(form.Close())
-	answer, err := http.Post(w.url+"/receipt", form.FormDataContentType(), &body)
+	answer, err := http.Post(w.url+path, form.FormDataContentType(), &body)
 	w.must(err)
 	page, err := io.ReadAll(answer.Body)
 	w.must(errors.Join(err, answer.Body.Close()))

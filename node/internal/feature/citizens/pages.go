@@ -17,6 +17,11 @@ type portalPage struct {
 	until  int64 // Unix ms; 0 while the matter runs
 }
 
+func (p portalPage) seal(of *domain.Record) (wire.Sealed, error) {
+	sealed, err := p.answer.Seal(p.link.Key, p.link.Number)
+	return wire.Sealed{Number: p.link.Number, Answer: sealed, Until: p.until, Matter: of.ID.String()}, err
+}
+
 // sealedPages returns all that the portal shows of a record, each page under its own key.
 func (b *Citizens) sealedPages(r *domain.Record) (out []wire.Sealed, err error) {
 	if r.Erased {
@@ -28,11 +33,11 @@ func (b *Citizens) sealedPages(r *domain.Record) (out []wire.Sealed, err error) 
 			return nil, err
 		}
 		for _, page := range pages {
-			sealed, err := page.answer.Seal(page.link.Key, page.link.Number)
+			sealed, err := page.seal(r)
 			if err != nil {
 				return nil, err
 			}
-			out = append(out, wire.Sealed{Number: page.link.Number, Answer: sealed, Until: page.until, Matter: r.ID.String()})
+			out = append(out, sealed)
 		}
 	}
 	return out, nil

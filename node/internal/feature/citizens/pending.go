@@ -32,6 +32,7 @@ var pendingTitles = map[string]string{
 	wire.ActRate: "评价（原件不在本机）", wire.ActOpinion: "群众意见（暂时不能记入公告）",
 	wire.ActCheck: "企业自查（暂时不能记入计划）", wire.ActRead: "企业阅知（暂时不能记入通知）",
 	wire.ActFixed: "企业报告已整改（暂时不能记入隐患）", wire.ActAdvise: "乡贤意见（暂时不能记入事项）",
+	wire.ActTask: "承办单位的回复（暂时不能记入事项）",
 }
 
 // keepPending enters a message that cannot be applied to its subject.

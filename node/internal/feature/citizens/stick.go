@@ -167,8 +167,12 @@ func (b *Citizens) addPages(tenant string, out *wire.Return) error {
 		}
 		return errors.Join(err, add(r))
 	}
+	addTasks := func(r *domain.Record) (err error) {
+		out.Answers, err = b.appendTaskPages(out.Answers, tenant, r)
+		return err
+	}
 	return errors.Join(b.app.Records.Each(records.KeyOf("fw", tenant), b.now().Add(-keptFor).UnixMilli(), math.MaxInt64, withHolder),
-		b.app.Records.Each(records.KeyOf("fs", tenant), 0, math.MaxInt64, add), b.eachAsking(tenant, add))
+		b.app.Records.Each(records.KeyOf("fs", tenant), 0, math.MaxInt64, add), b.eachAsking(tenant, add), b.eachWithTasks(tenant, addTasks))
 }
 
 // ConnectWindowByStick pairs the organisation with a window that the box cannot dial:

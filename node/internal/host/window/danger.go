@@ -27,6 +27,6 @@ func (p *page) Unread() bool { return p.sent == nil && p.Fault != "" }
 
 // Unreached reports whether the page has to say that messages do not get to the office now.
 func (p *page) Unreached() bool {
-	sending := []string{"home", "form", "sent", "progress", "notices", "news", "thanks", "question", "question_answered"}
+	sending := []string{"home", "form", "sent", "progress", "notices", "news", "thanks", "question", "question_answered", "task", "task_ended"}
 	return p.outOfContact && p.Town != nil && slices.Contains(sending, p.Name)
 }

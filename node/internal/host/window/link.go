@@ -54,7 +54,9 @@ func (h held) Token() string {
 // Switch returns the address of the same page with another language or size of type.
 func (p *page) Switch(name, value string) string {
 	query := url.Values{name: {value}}
-	if h, is := p.Data.(*held); is {
+	if h, is := p.Data.(*held); is && h.isTask() {
+		return "/task?" + query.Encode() + "#" + h.Token()
+	} else if is {
 		return "/receipt?" + query.Encode() + "#" + h.Token()
 	}
 	for _, kept := range []string{"wish", "village", "service"} {

@@ -98,6 +98,8 @@ func (w *Window) people() http.Handler {
 	mux.HandleFunc("GET /{town}/reading", w.show(w.reading))
 	mux.HandleFunc("GET /receipt", w.show(w.ask))
 	mux.HandleFunc("POST /receipt", w.show(w.receipt))
+	mux.HandleFunc("GET /task", w.show(w.openTask))
+	mux.HandleFunc("POST /task", w.show(w.task))
 	w.addMonitors(mux)
 	for _, name := range []string{"window.css", "window.js"} {
 		mux.HandleFunc("GET /"+name, asset(name))
@@ -478,6 +480,9 @@ func (w *Window) receipt(p *page, r *http.Request) error {
 	h, err := w.find(p, r, s)
 	if err != nil {
 		return err
+	}
+	if h.isTask() {
+		return errNoPage
 	}
 	p.Town = nil
 	r.SetPathValue("town", h.of.Tenant)

@@ -153,7 +153,7 @@ func (s *sent) close() {
 // knownField matches the fields that some page has.
 var knownField = regexp.MustCompile(
 	`^(form|website|kept|wish|text|village|place|point|name|phone|type|other|service|priority|notify|confidential|` +
-		`danger|number|words|link|part|act|rating|notice|plan|q\d{1,3})$`)
+		`danger|number|words|link|part|act|reply|round|rating|notice|plan|q\d{1,3})$`)
 
 const (
 	maxParts      = 300 // a self-check has one for each question

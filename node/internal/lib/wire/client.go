@@ -25,6 +25,7 @@ type Client struct {
 	http    http.Client
 	skew    time.Duration
 	start   string
+	tasks   bool
 }
 
 // ErrReplaced: another box has the seat of the organisation.
@@ -63,6 +64,9 @@ func (c *Client) Skew() time.Duration { return c.skew }
 // Start names the start of the window that answered last.
 func (c *Client) Start() string { return c.start }
 
+// ShowsTasks reports whether the window that answered last has the page for a unit's task.
+func (c *Client) ShowsTasks() bool { return c.tasks }
+
 func (c *Client) ask(ctx context.Context, method, path string, body any) (*http.Response, error) {
 	raw, err := json.Marshal(body)
 	if err != nil {
@@ -86,7 +90,7 @@ func (c *Client) send(r *http.Request) (*http.Response, error) {
 	if ms, err := strconv.ParseInt(answer.Header.Get(HeaderClock), 10, 64); err == nil {
 		c.skew = time.Until(time.UnixMilli(ms))
 	}
-	c.start = answer.Header.Get(HeaderStart)
+	c.start, c.tasks = answer.Header.Get(HeaderStart), answer.Header.Get(HeaderTasks) != ""
 	if answer.StatusCode < http.StatusMultipleChoices {
 		return answer, nil
 	}

@@ -51,6 +51,8 @@ type Message struct {
 	Type    string    `json:"type,omitempty"`   // of an application: a code that the site offers for its wish
 	Other   string    `json:"other,omitempty"`  // of an application for mediation: the other party
 	Rating  string    `json:"rating,omitempty"` // code of the table rating
+	Reply   string    `json:"reply,omitempty"`  // to a task
+	Round   int64     `json:"round,omitempty"`  // of the task, as its page showed it
 	Lang    string    `json:"lang,omitempty"`
 	Files   []Picture `json:"files,omitempty"` // what follows, in this order
 
@@ -187,6 +189,8 @@ type Answer struct {
 
 	Checks []Check `json:"checks,omitempty"` // of an enterprise
 	Orders []Order `json:"orders,omitempty"`
+
+	Task *Task `json:"task,omitempty"` // of a unit
 }
 
 // Check is a list of questions that an enterprise answers by itself.

@@ -1,9 +1,11 @@
-// This opens a receipt's link. Everything else works without it: it makes pictures small before they are sent, offers the
+// This opens the link of a receipt or a task. Everything else works without it: it makes pictures small before they are sent, offers the
 // place, and keeps what was typed while a page is loaded again.
 (function () {
   'use strict'
   var pixels = 1920 * 1440 // by area, so that a long screenshot stays readable
   var longest = 16000 // what a canvas takes
+
+  var path = location.pathname === '/task' ? '/task' : '/receipt'
 
   // The token stays in the fragment, so that the page can be saved and loaded again. Only the body of a request carries it.
   function openLink() {
@@ -11,14 +13,14 @@
     var form = document.body.appendChild(document.createElement('form'))
     form.method = 'post'
     form.enctype = 'multipart/form-data'
-    form.action = '/receipt' + location.hash
+    form.action = path + location.hash
     var token = form.appendChild(document.createElement('input'))
     token.type = 'hidden'
     token.name = 'link'
     token.value = location.hash.slice(1)
     form.submit()
   }
-  document.querySelectorAll('input[name=link]').forEach(function (token) { token.form.action = '/receipt#' + token.value })
+  document.querySelectorAll('input[name=link]').forEach(function (token) { token.form.action = path + '#' + token.value })
   window.addEventListener('hashchange', openLink)
   if (document.querySelector('[data-opens]')) openLink()
 
@@ -106,14 +108,27 @@
   })
 
   document.querySelectorAll('form').forEach(function (form) {
+    var pressed
+    form.querySelectorAll('button[name]').forEach(function (button) {
+      button.addEventListener('click', function () { pressed = button })
+    })
     form.addEventListener('submit', function (event) {
-      var button = form.querySelector('button:not([type])')
+      var button = pressed || form.querySelector('button:not([type])')
       if (form.sending) return event.preventDefault()
       form.sending = true
       if (button) button.setAttribute('aria-busy', 'true')
       if (!form.shrinking) return
       event.preventDefault()
-      form.shrinking.then(function () { form.submit() })
+      if (pressed) { // A form that a script sends has no pressed button.
+        var reply = form.appendChild(document.createElement('input'))
+        reply.type = 'hidden'
+        reply.name = pressed.name
+        reply.value = pressed.value
+      }
+      form.shrinking.then(function () {
+        form.submit()
+        if (reply) reply.remove()
+      })
     })
   })
   window.addEventListener('pageshow', function () { // also when somebody comes back
@@ -131,6 +146,7 @@
     var name = 'kept-' + kept.dataset.keep
     var fields = kept.querySelectorAll('textarea, input[name=place]')
     try {
+      if ('sent' in kept.dataset) sessionStorage.removeItem(name)
       var before = JSON.parse(sessionStorage.getItem(name) || '{}')
       fields.forEach(function (field) { field.value = field.value || before[field.name] || '' })
       kept.addEventListener('input', function () {
@@ -141,6 +157,14 @@
     } catch (e) { /* a browser that keeps nothing */ }
   } else if (document.querySelector('.receipt')) {
     try { sessionStorage.clear() } catch (e) { /* as above */ }
+  }
+
+  var signer = document.querySelector('form.task [name=name]')
+  if (signer) {
+    try {
+      signer.value = signer.value || localStorage.getItem('signer') || ''
+      signer.addEventListener('input', function () { localStorage.setItem('signer', signer.value) })
+    } catch (e) { /* as above */ }
   }
 
   var locate = document.querySelector('.locate')

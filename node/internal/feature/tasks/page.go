@@ -1,0 +1,129 @@
+package tasks
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/fengqiao/fengqiao/node/api"
+	"github.com/fengqiao/fengqiao/node/domain"
+	"github.com/fengqiao/fengqiao/node/internal/core/lookup"
+	"github.com/fengqiao/fengqiao/node/internal/core/policy"
+	"github.com/fengqiao/fengqiao/node/internal/core/records"
+	"github.com/fengqiao/fengqiao/node/internal/core/view"
+	"github.com/fengqiao/fengqiao/node/internal/lib/wire"
+	"github.com/fengqiao/fengqiao/node/internal/model/task"
+)
+
+// historyLine is a message about a task that was copied or texted.
+type historyLine struct {
+	copyNote
+	state domain.Text // of a text
+}
+
+func (b *tasks) historyOf(def *domain.Definition, r *domain.Record) (lines []historyLine, err error) {
+	history := task.History(def, r)
+	copies, err := b.copiesOf(r, history)
+	if err != nil {
+		return nil, err
+	}
+	for _, note := range copies {
+		lines = append(lines, historyLine{copyNote: note})
+	}
+	for _, t := range history {
+		for _, t.Work = range t.Rounds {
+			texts, err := task.Texts.Of(b.app)(t)
+			if err != nil {
+				return nil, err
+			}
+			for _, text := range texts {
+				lines = append(lines, historyLine{copyNote{At: text.At, Unit: t.Unit}, text.State})
+			}
+		}
+	}
+	return lines, nil
+}
+
+func (b *tasks) addTask(v *view.Viewer, f lookup.Found, out *api.Record) error {
+	r := f.Record
+	if f.Def.ID == records.KindEvent {
+		labelRemarks(v, f, out)
+	}
+	lines, err := b.historyOf(f.Def, r)
+	for i, line := range lines {
+		if line.At > 0 && !r.Erased {
+			b.addLine(v, out, fmt.Sprint("message/", i), line)
+		}
+	}
+	if t, runs := task.Of(f.Def, r); err == nil && runs && f.Sight >= domain.SightText && b.tells(v, r) {
+		out.Task, err = b.show(v, t, lines, out.Timeline)
+	}
+	if out.Task == nil || !out.Task.HasLink {
+		out.Actions = slices.DeleteFunc(out.Actions, func(a api.Action) bool { return a.Step == policy.StepReplaceLink })
+	}
+	return err
+}
+
+// labelRemarks tells the desk which of its notes go into the message.
+func labelRemarks(v *view.Viewer, f lookup.Found, out *api.Record) {
+	for i, a := range out.Actions {
+		switch a.Step {
+		case "dispatch", "reopen", "call_back":
+			if v.Policy.Runs(v.Caller, f.Record.Custodian) && !domain.Restricted(f.Def, f.Record) {
+				out.Actions[i].NoteTitle = v.Say("办理要求（会写进给承办单位的消息）", "What to do (goes into the unit's message)")
+			}
+		case policy.StepReplaceLink:
+			out.Actions[i].Hint = v.Say("原来的链接马上作废。更换后请重新复制消息。", "The old link stops working. Copy the message again afterwards.")
+		}
+	}
+}
+
+func (b *tasks) addLine(v *view.Viewer, out *api.Record, id string, line historyLine) {
+	entry := api.TimelineEntry{Op: id, Step: "task_copied", Effect: string(domain.Receipt), At: line.At, TargetName: v.Policy.Name(line.Unit),
+		Title: v.Say("已复制交办消息", "Message copied"), Actor: api.Actor{ID: line.By.String(), Name: v.Say("本机", "System")}}
+	if !line.By.IsZero() {
+		entry.Actor.Name = b.app.Directory.StaffName(line.By)
+	}
+	if line.Chasing {
+		entry.Title = v.Say("已复制催办消息", "Chasing message copied")
+	} else if line.By.IsZero() {
+		entry.Step, entry.Title = "task_texted", v.Say("交办短信：", "Text message: ")+line.state.In(v.Lang)
+	}
+	at := len(out.Timeline)
+	for at > 0 && out.Timeline[at-1].At > line.At {
+		at--
+	}
+	out.Timeline = slices.Insert(out.Timeline, at, entry)
+}
+
+func (b *tasks) show(v *view.Viewer, t task.Task, lines []historyLine, timeline []api.TimelineEntry) (*api.UnitTask, error) {
+	message, err := task.Message(b.app, t)
+	if err != nil {
+		return nil, err
+	}
+	link, err := task.Links.Of(b.app)(t)
+	if err != nil {
+		return nil, err
+	}
+	out := &api.UnitTask{Unit: v.Policy.Name(t.Unit), Message: message.String(), HasLink: !link.Address.IsEmpty(), NoLink: link.Why.In(v.Lang)}
+	since := t.Work.At
+	if replaced := task.Replacements(t); len(replaced) > 0 {
+		since = max(since, replaced[len(replaced)-1].At)
+	}
+	for _, line := range lines {
+		if !line.By.IsZero() && !line.Chasing && line.Unit == t.Unit && line.At >= since {
+			out.CopiedAt = max(out.CopiedAt, line.At)
+		}
+	}
+	for _, e := range t.Answers(v.Policy) {
+		at := slices.IndexFunc(timeline, func(shown api.TimelineEntry) bool { return shown.Op == domain.OpText(e.Op) })
+		if at >= 0 && task.ActOf(e) == task.Done && !e.Withdrawn {
+			out.Result = strings.TrimPrefix(records.NoteText(timeline[at]), wire.TaskActs[task.Done].ZH+"：")
+		}
+	}
+	texts, err := task.Texts.Of(b.app)(t)
+	if len(texts) > 0 {
+		out.Texted = texts[len(texts)-1].State.In(v.Lang)
+	}
+	return out, err
+}

@@ -1,0 +1,105 @@
+package tasks_test
+
+import (
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/fengqiao/fengqiao/node/api"
+	"github.com/fengqiao/fengqiao/node/domain"
+	"github.com/fengqiao/fengqiao/node/internal/core/matter"
+	"github.com/fengqiao/fengqiao/node/internal/feature/tasks"
+	"github.com/fengqiao/fengqiao/node/internal/testkit/apptest"
+	"github.com/fengqiao/fengqiao/node/internal/testkit/fixture"
+)
+
+func dispatch(b *apptest.Box, title, unit string) *domain.Record {
+	r := b.MustCreate("duty", "event", "register", map[string]any{"title": title, "type": "01", "village": fixture.Village})
+	b.Take("duty", r, "dispatch", matter.Input{Inputs: map[string]any{"to": unit}})
+	return b.MustRecord(r.ID)
+}
+
+func page(b *apptest.Box, who string, r *domain.Record) api.Record {
+	b.T.Helper()
+	shown, err := b.View(b.People[who], r.ID)
+	if err != nil {
+		b.T.Fatal(err)
+	}
+	return shown
+}
+
+func TestWithoutAPortalTheMessageHasNoLink(t *testing.T) {
+	t.Parallel()
+	b := apptest.New(t)
+	r := dispatch(b, "路灯不亮", fixture.Village)
+	shown := page(b, "duty", r)
+	lines := strings.Split(shown.Task.Message, "\n")
+	if len(lines) != 4 || lines[0] != "【枫桥镇】请枫源村办理" || lines[1] != r.Number+" 枫源村" || lines[2] != "路灯不亮" ||
+		!strings.HasPrefix(lines[3], "期限：") || shown.Task.HasLink || shown.Task.NoLink != "" || shown.Task.CopiedAt != 0 {
+		t.Errorf("%+v", shown.Task)
+	}
+	if slices.ContainsFunc(shown.Actions, func(a api.Action) bool { return a.Step == "replace_link" }) || page(b, "cadre", r).Task != nil {
+		t.Error("a link can be replaced, or the village is given the desk's message")
+	}
+	for range 2 {
+		shown = apptest.Call[api.Record](b, "duty", "noteTaskCopied", "id="+r.ID.String(), nil)
+	}
+	copies := slices.DeleteFunc(shown.Timeline, func(e api.TimelineEntry) bool { return e.Step != "task_copied" })
+	if len(copies) != 1 || copies[0].Title != "已复制交办消息" || shown.Task.CopiedAt == 0 || shown.Undo == nil || shown.Dispatch.ReadAt != 0 {
+		t.Errorf("history %+v, undo %v, dispatch %+v", copies, shown.Undo, shown.Dispatch)
+	}
+}
+
+func TestAReportFromOutsideLeavesOnlyInTheDesksWording(t *testing.T) {
+	t.Parallel()
+	b := apptest.New(t)
+	r, err := b.TakeIn(b.Ledger.OwnCaller(), map[string]any{"title": "隔壁猪场太臭", "type": "01", "content": "我家隔壁猪场太臭",
+		"place": "枫源村12号", "source": "hotline", "reporter_name": "王秀英"})
+	if err != nil {
+		t.Fatal(err)
+	}
+	b.Take("duty", r, "accept", matter.Input{})
+	b.Take("duty", b.MustRecord(r.ID), "dispatch", matter.Input{Inputs: map[string]any{"to": fixture.Village}})
+	if message := page(b, "duty", r).Task.Message; strings.Contains(message, "猪场") || strings.Contains(message, "12号") {
+		t.Errorf("without a wording: %s", message)
+	}
+	b.Take("duty", b.MustRecord(r.ID), "reword", matter.Input{Wording: "村东猪场有异味"})
+	if message := page(b, "duty", r).Task.Message; !strings.Contains(message, "村东猪场有异味") || strings.Contains(message, "我家") {
+		t.Errorf("with a wording: %s", message)
+	}
+}
+
+func TestChasingListsOverdueMattersFirst(t *testing.T) {
+	t.Parallel()
+	b := apptest.New(t)
+	late := dispatch(b, "水管漏水", fixture.Village)
+	b.Time.Add(30 * 24 * time.Hour)
+	dispatch(b, "法律咨询", fixture.Station)
+	signed, hidden, done := dispatch(b, "路灯不亮", fixture.Village), dispatch(b, "家里的事", fixture.Village), dispatch(b, "清垃圾", fixture.Village)
+	b.Take("cadre", signed, "sign", matter.Input{})
+	b.Take("cadre", done, "resolve", matter.Input{Fields: map[string]any{"result": "清了"}})
+	b.Take("leader", hidden, "amend", matter.Input{Fields: map[string]any{"restricted": "minor"}, Inputs: map[string]any{"reason": "supplement"}})
+
+	units := apptest.Call[tasks.Chasing](b, "leader", "listChasing", "", nil).Units
+	if len(units) != 2 {
+		t.Fatalf("%+v", units)
+	}
+	village := units[0]
+	if village.Code != fixture.Village || village.Open != 3 || village.Overdue != 1 || village.Silent != 2 ||
+		village.SilentSince != late.Steps[1].At || village.ChasedAt != 0 || len(village.Matters) != 2 {
+		t.Errorf("%+v", village)
+	}
+	lines := strings.Split(village.Message, "\n")
+	if len(lines) != 4 || lines[0] != "【枫桥镇】枫源村还有 3 件未办完，其中 1 件已超期" ||
+		!strings.Contains(lines[1], "水管漏水，已超期") || !strings.HasSuffix(lines[1], "还没回复") ||
+		!strings.Contains(lines[2], "路灯不亮，期限") || strings.Contains(lines[2], "还没回复") || lines[3] != "有 1 件未列出，请致电值班室" {
+		t.Errorf("%s", village.Message)
+	}
+	apptest.Call[any](b, "duty", "noteChasingCopied", "unit="+village.Code, tasks.ChasingCopied{Matters: []string{late.ID.String(), done.ID.String()}})
+	chased := func(e api.TimelineEntry) bool { return e.Title == "已复制催办消息" }
+	if apptest.Call[tasks.Chasing](b, "duty", "listChasing", "", nil).Units[0].ChasedAt == 0 ||
+		!slices.ContainsFunc(page(b, "duty", late).Timeline, chased) || slices.ContainsFunc(page(b, "duty", done).Timeline, chased) {
+		t.Error("the chasing is not noted on exactly the matters that the village has")
+	}
+}
