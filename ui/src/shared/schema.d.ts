@@ -1296,6 +1296,46 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/chasing": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * The open matters of each unit, with a message that chases them
+         * @description The open matters of each unit, with a message that chases them. For duty_officer, leader, county_officer.
+         */
+        get: operations["listChasing"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/chasing/{unit}/copied": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Note in the matters' histories that a unit's chasing message was copied
+         * @description Note in the matters' histories that a unit's chasing message was copied. For duty_officer, leader, county_officer.
+         */
+        post: operations["noteChasingCopied"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/checklist": {
         parameters: {
             query?: never;
@@ -4412,6 +4452,26 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/records/{id}/task/copied": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Note in a matter's history that its message for the unit was copied
+         * @description Note in a matter's history that its message for the unit was copied. For duty_officer, leader, county_officer.
+         */
+        post: operations["noteTaskCopied"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/records/{id}/undo": {
         parameters: {
             query?: never;
@@ -6748,7 +6808,7 @@ export interface components {
             state: string;
             state_title: string;
             suspended?: boolean;
-            task?: string;
+            task?: components["schemas"]["UnitTask"];
             timeline: components["schemas"]["TimelineEntry"][];
             title: string;
             tone: string;
@@ -7199,6 +7259,29 @@ export interface components {
             changes: components["schemas"]["TimelineEntry"][];
             version: string;
         };
+        ChasedMatter: {
+            id: string;
+            number: string;
+            overdue: boolean;
+            silent_since?: number;
+        };
+        ChasedUnit: {
+            chased_at?: number;
+            code: string;
+            matters: components["schemas"]["ChasedMatter"][];
+            message: string;
+            name: string;
+            open: number;
+            overdue: number;
+            silent: number;
+            silent_since?: number;
+        };
+        Chasing: {
+            units: components["schemas"]["ChasedUnit"][];
+        };
+        ChasingCopied: {
+            matters?: string[];
+        };
         Check: {
             name: string;
             notice?: boolean;
@@ -7398,7 +7481,7 @@ export interface components {
             state: string;
             state_title: string;
             suspended?: boolean;
-            task?: string;
+            task?: components["schemas"]["UnitTask"];
             timeline: components["schemas"]["TimelineEntry"][];
             title: string;
             tone: string;
@@ -9558,7 +9641,7 @@ export interface components {
             state: string;
             state_title: string;
             suspended?: boolean;
-            task?: string;
+            task?: components["schemas"]["UnitTask"];
             timeline: components["schemas"]["TimelineEntry"][];
             title: string;
             tone: string;
@@ -10782,6 +10865,15 @@ export interface components {
         Undoable: {
             title: string;
             until: number;
+        };
+        UnitTask: {
+            copied_at?: number;
+            has_link: boolean;
+            message: string;
+            no_link?: string;
+            result?: string;
+            texted?: string;
+            unit: string;
         };
         Unreached: {
             id: string;
@@ -14296,6 +14388,83 @@ export interface operations {
             };
             401: components["responses"]["401"];
             403: components["responses"]["403"];
+            503: components["responses"]["503"];
+            /** @description Problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    listChasing: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Chasing"];
+                };
+            };
+            401: components["responses"]["401"];
+            403: components["responses"]["403"];
+            503: components["responses"]["503"];
+            /** @description Problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    noteChasingCopied: {
+        parameters: {
+            query?: never;
+            header: {
+                "Idempotency-Key": string;
+                "X-CSRF-Token": string;
+            };
+            path: {
+                unit: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["ChasingCopied"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+            400: components["responses"]["400"];
+            401: components["responses"]["401"];
+            403: components["responses"]["403"];
+            404: components["responses"]["404"];
+            409: components["responses"]["409"];
+            413: components["responses"]["413"];
+            422: components["responses"]["422"];
+            429: components["responses"]["429"];
             503: components["responses"]["503"];
             /** @description Problem */
             default: {
@@ -21366,6 +21535,49 @@ export interface operations {
             401: components["responses"]["401"];
             403: components["responses"]["403"];
             404: components["responses"]["404"];
+            503: components["responses"]["503"];
+            /** @description Problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    noteTaskCopied: {
+        parameters: {
+            query?: never;
+            header: {
+                "Idempotency-Key": string;
+                "X-CSRF-Token": string;
+            };
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Record"];
+                };
+            };
+            400: components["responses"]["400"];
+            401: components["responses"]["401"];
+            403: components["responses"]["403"];
+            404: components["responses"]["404"];
+            409: components["responses"]["409"];
+            413: components["responses"]["413"];
+            422: components["responses"]["422"];
+            429: components["responses"]["429"];
             503: components["responses"]["503"];
             /** @description Problem */
             default: {

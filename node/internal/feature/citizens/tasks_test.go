@@ -162,8 +162,7 @@ func TestALinkEndsWithItsTaskAndALateAnswerReachesTheDesk(t *testing.T) {
 		"sent anew":  func(s *sentTask) { s.take("dispatch", matter.Input{Inputs: map[string]any{"to": fixture.Village}}) },
 		"replaced":   func(s *sentTask) { s.take("replace_link", matter.Input{}) },
 		"undone": func(s *sentTask) {
-			_, err := s.Matters.Undo(t.Context(), s.People["duty"], s.r.ID, s.page("duty", s.r).Version)
-			s.must(err)
+			s.must(s.Matters.Undo(t.Context(), s.People["duty"], s.r.ID, s.page("duty", s.r).Version))
 		},
 	} {
 		s := w.dispatch(nil)
