@@ -371,6 +371,7 @@ type TimelineEntry struct {
 	AfterClose  bool             `json:"after_close,omitempty"`
 	Answer      *EntryAnswer     `json:"answer,omitempty"`
 	For         string           `json:"for,omitempty"`       // the unit for which the desk recorded it
+	Via         string           `json:"via,omitempty"`       // in words: how somebody without an account gave it
 	Withdrawn   bool             `json:"withdrawn,omitempty"` // its note or file is no longer shown
 	// The rest, and the values after each change, are given only in a Conversation.
 	Undone   bool        `json:"undone,omitempty"`

@@ -13,7 +13,7 @@ const props = defineProps<{
 const result = computed(() => props.record && lastAnswer(props.record, 'resolve', 'self_resolve'))
 const returned = computed(() => props.record && props.action.holder === 'to' && lastAnswer(props.record, 'return'))
 const author = ({ actor, ...e }: TimelineEntry) =>
-  [actor.organisation_name, actor.name, actor.role_title, dateTime(e.happened_at || e.at)].filter(Boolean).join(' · ')
+  [actor.organisation_name, actor.name, e.via, dateTime(e.happened_at || e.at)].filter(Boolean).join(' · ')
 </script>
 
 <template>

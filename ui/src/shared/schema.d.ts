@@ -10838,6 +10838,7 @@ export interface components {
             title: string;
             to?: string;
             undone?: boolean;
+            via?: string;
             withdrawn?: boolean;
         };
         TrainingSession: {

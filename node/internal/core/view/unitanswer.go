@@ -11,7 +11,8 @@ import (
 
 // signAnswer shows an answer for a unit under the name that was given with it, and says how it came.
 func (v *Viewer) signAnswer(f lookup.Found, e *domain.Entry, t *api.TimelineEntry) error {
-	if t.Actor.RoleTitle = v.ActorName(e.Actor); e.Effect == domain.Note {
+	t.Via = v.ActorName(e.Actor)
+	if t.Actor.RoleTitle = t.Via; e.Effect == domain.Note {
 		t.Title = v.Say("回复（由值班室处理）", "Answer for the desk to act on")
 	}
 	e.Inputs = nil // They are the box's, and not what anybody chose.

@@ -60,6 +60,7 @@ const answer = computed(() =>
         <span v-else-if="!message" class="deed">{{ labelled(e.title, documentTitle(e.inputs?.document?.v)) }}</span>
         <span v-if="addressee">→ {{ addressee }}</span>
         <span v-if="e.for" class="tag quiet">{{ t('talk.for', { unit: e.for }) }}</span>
+        <span v-if="e.via && e.via !== e.actor.name" class="tag quiet">{{ e.via }}</span>
         <span v-if="e.undone" class="tag quiet">{{ t('talk.undone') }}</span>
         <span v-if="e.happened_at" class="soft small">{{ t('record.written', { time: dateTime(e.at) }) }}</span>
         <span v-if="e.time_quality === 0 || e.time_quality === 3" class="amber small">▲ {{ t('clock.unsure') }}</span>
