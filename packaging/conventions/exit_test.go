@@ -22,6 +22,8 @@ var vouchers = map[string]string{
 	"feature/matterlist.topicText":      "A topic is a word of a fixed list.",
 	"feature/callout.titleOf":           "Whoever calls out writes it for those who are called.",
 	"feature/citizens.linkText":         "A link is the portal's address, a drawn number and a key.",
+	"feature/citizens.linkOfTask":       "A link is the portal's address, a derived number and a key.",
+	"model/task.withoutCallers":         "The desk wrote it for the unit, or read it and sent it there.",
 	"feature/citizens.ownWords":         "The holder of the receipt typed them.",
 	"feature/citizens.addressedNote":    "The holder of the receipt typed it, or staff wrote it as a question for its reader.",
 	"feature/citizens.publicWords":      "Notices, covenants and services are written for the portal, and a firm reads its own name.",
@@ -36,7 +38,7 @@ var vouchers = map[string]string{
 // outlets are the packages whose text leaves the pages on which the box checks who reads.
 var outlets = []string{
 	"feature/wall", "feature/callout", "feature/citizens", "feature/outbox", "feature/open311", "feature/sharing", "feature/matterlist",
-	"model/integration",
+	"feature/tasks", "model/integration", "model/task",
 }
 
 // ownOpenings are the functions of outlets that open sealed text without releasing it, each with what becomes of the text.
@@ -55,6 +57,7 @@ var ownOpenings = map[string]string{
 	"feature/matterlist.peopleInFull":   "It belongs to the full export, which a second person agrees to.",
 	"feature/matterlist.resultOf":       "It belongs to the full export, unless checkedResult releases it.",
 	"feature/matterlist.settlementOf":   "It belongs to the full export, unless checkedResult releases it.",
+	"model/task.deskWords":              "BriefOf releases it through withoutCallers.",
 	"feature/wall.masked":               "The desk reads it in the preview, and words releases it after that.",
 	"feature/outbox.outerNumber":        "It is compared, and answerFor releases it.",
 }

@@ -69,10 +69,9 @@ func (b *Citizens) linksOf(t task.Task) (all []taskLink, err error) {
 	if err != nil {
 		return nil, err
 	}
-	place := slices.IndexFunc(t.Record.Steps, func(e domain.Entry) bool { return e.Op == t.Given.Op })
 	replacements := len(task.Replacements(t))
 	for n := range replacements + 1 {
-		key := seal.Derive(seal.Key(keys.Sign.Seed()), fmt.Sprintf("task %s %d %d %d", t.Record.ID, place, t.Given.At, n))
+		key := seal.Derive(seal.Key(keys.Sign.Seed()), fmt.Sprintf("task %s %d %d %d", t.Record.ID, t.Place(), t.Given.At, n))
 		all = append(all, taskLink{t, wire.Link{Number: wire.ReceiptOf(key[:]).Number, Key: key}, n < replacements})
 	}
 	return all, nil
@@ -256,6 +255,11 @@ func (b *Citizens) answerTask(ctx context.Context, r *domain.Record, a *arrival)
 		return err
 	case held != nil:
 		return b.attach(ctx, held.ID, a)
+	}
+	for i := range a.Files {
+		if in.Act == task.Done { // Pages show such a picture as taken after the work.
+			a.Files[i].Name = "after-" + a.Files[i].Name
+		}
 	}
 	return b.attachAs(ctx, in.Caller(""), r.ID, a)
 }

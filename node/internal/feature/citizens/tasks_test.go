@@ -183,7 +183,7 @@ func TestALinkEndsWithItsTaskAndALateAnswerReachesTheDesk(t *testing.T) {
 func TestARestrictedMatterHasNoLink(t *testing.T) {
 	t.Parallel()
 	s := newLinkedTown(t).dispatch(nil)
-	s.Take("leader", s.now(), "amend", matter.Input{Fields: map[string]any{"restricted": "minor"}, Inputs: map[string]any{"reason": "supplement"}})
+	s.take("amend", matter.Input{Fields: map[string]any{"restricted": "minor"}, Inputs: map[string]any{"reason": "supplement"}})
 	s.expect(s.shown(), "已失效", "路灯")
 	task := s.page("leader", s.r).Task
 	if s.expect(task.Message, "致电值班室", "路灯", "http", s.r.Number); task.HasLink || task.NoLink == "" {
@@ -196,6 +196,13 @@ func TestARestrictedMatterHasNoLink(t *testing.T) {
 	if s.now().State != "dispatched" {
 		t.Errorf("it is %s", s.now().State)
 	}
+}
+
+func TestThePageSaysThatTheBoxIsNotReached(t *testing.T) {
+	t.Parallel()
+	s := newLinkedTown(t).dispatch(nil)
+	s.ahead.Add(int64(5 * time.Minute)) // For the portal, the box has not asked for that long.
+	s.expect(s.postTo("/task", "link", s.token), "联系不上值班室")
 }
 
 func TestAReturnGoesToTheDesk(t *testing.T) {
@@ -236,8 +243,13 @@ func TestAnswersByLinkAreScreened(t *testing.T) {
 	})
 	s.press("done", "text", "灯修好了。我要举报村主任贪污了路灯款", "pictures", picture(t))
 	s.await("the accusation is held with its picture", func() bool {
-		relatives, err := s.Ledger.Relatives(s.now())
-		return err == nil && slices.ContainsFunc(relatives, func(r *domain.Record) bool { return r.Text("restricted") == "informer" && len(r.Files) == 1 })
+		held := false
+		s.must(s.Ledger.Refresh())
+		s.must(s.Matters.EachCopy(s.r.ID, func(r *domain.Record) error {
+			held = r.Text("restricted") == "informer" && len(r.Files) == 1
+			return nil
+		}))
+		return held
 	})
 	if result := records.Text(s.page("cadre", s.r).Fields["result"].V); result != "灯修好了。" || len(s.now().Files) > 0 {
 		t.Errorf("the village reads %q and %d pictures", result, len(s.now().Files))

@@ -30,7 +30,7 @@ func New(a *app.App, reg *app.Registry) {
 	task.Chats.Provide(reg, reg.Copies(matter.Copy{Outside: b.wasPassedOn}))
 	reg.RecordSection(b.addTask)
 	reg.AlarmRule(task.ReasonUnapplied, matter.AlarmRule{Cause: matter.UntilHeard})
-	desk := route.Right{Permission: route.Reports.Permission, Who: route.Reports.Who}
+	desk := route.Right{Permission: route.Desk.Permission, Who: route.Reports.Who} // The county's desk dispatches too.
 	reg.Routes(
 		route.New(route.Route{Right: desk, Method: route.Post, Path: "/records/:id/task/copied", ID: "noteTaskCopied", Repeat: route.Harmless,
 			Summary: "Note in a matter's history that its message for the unit was copied"}, route.About(b.taskCopied)),
@@ -92,11 +92,8 @@ func (b *tasks) deskTask(v *view.Viewer, id envelope.RecordID) (task.Task, error
 		return task.Task{}, errs.ErrNotFound
 	}
 	t, runs := task.Of(f.Def, f.Record)
-	if !b.tells(v, f.Record) {
-		return t, errs.ErrForbidden
-	}
-	if !runs {
-		return t, errs.Wrong("", "no_task", "这件事现在不在承办单位手上", "No unit has this matter now.")
+	if !runs || !b.tells(v, f.Record) {
+		return t, errs.Wrong("", "no_task", "这件事现在不在本级的承办单位手上", "None of your units has this matter now.")
 	}
 	return t, nil
 }

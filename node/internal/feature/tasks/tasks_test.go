@@ -8,8 +8,10 @@ import (
 
 	"github.com/fengqiao/fengqiao/node/api"
 	"github.com/fengqiao/fengqiao/node/domain"
+	"github.com/fengqiao/fengqiao/node/internal/app"
 	"github.com/fengqiao/fengqiao/node/internal/core/matter"
 	"github.com/fengqiao/fengqiao/node/internal/feature/tasks"
+	"github.com/fengqiao/fengqiao/node/internal/model/task"
 	"github.com/fengqiao/fengqiao/node/internal/testkit/apptest"
 	"github.com/fengqiao/fengqiao/node/internal/testkit/fixture"
 )
@@ -39,15 +41,21 @@ func TestWithoutAPortalTheMessageHasNoLink(t *testing.T) {
 		!strings.HasPrefix(lines[3], "期限：") || shown.Task.HasLink || shown.Task.NoLink != "" || shown.Task.CopiedAt != 0 {
 		t.Errorf("%+v", shown.Task)
 	}
-	if slices.ContainsFunc(shown.Actions, func(a api.Action) bool { return a.Step == "replace_link" }) || page(b, "cadre", r).Task != nil {
-		t.Error("a link can be replaced, or the village is given the desk's message")
+	if slices.ContainsFunc(shown.Actions, func(a api.Action) bool { return a.Step == "replace_link" }) {
+		t.Error("a link can be replaced")
 	}
 	for range 2 {
 		shown = apptest.Call[api.Record](b, "duty", "noteTaskCopied", "id="+r.ID.String(), nil)
 	}
 	copies := slices.DeleteFunc(shown.Timeline, func(e api.TimelineEntry) bool { return e.Step != "task_copied" })
-	if len(copies) != 1 || copies[0].Title != "已复制交办消息" || shown.Task.CopiedAt == 0 || shown.Undo == nil || shown.Dispatch.ReadAt != 0 {
-		t.Errorf("history %+v, undo %v, dispatch %+v", copies, shown.Undo, shown.Dispatch)
+	if len(copies) != 1 || copies[0].Title != "已复制交办消息" || shown.Task.CopiedAt == 0 || shown.Dispatch.ReadAt != 0 {
+		t.Errorf("history %+v, dispatch %+v", copies, shown.Dispatch)
+	}
+	if page(b, "cadre", r).Task != nil {
+		t.Error("the village is given the desk's message")
+	}
+	if err := b.Matters.Undo(t.Context(), b.People["duty"], r.ID, shown.Version); err != nil {
+		t.Errorf("the dispatch cannot be undone after copying: %v", err)
 	}
 }
 
@@ -70,6 +78,41 @@ func TestAReportFromOutsideLeavesOnlyInTheDesksWording(t *testing.T) {
 	}
 }
 
+func TestAnAnswerCountsFromWhenItWasSentAndOnce(t *testing.T) {
+	t.Parallel()
+	b := apptest.New(t)
+	r := dispatch(b, "路灯不亮", fixture.Village)
+	sent := b.Time.Millis() + time.Minute.Milliseconds()
+	b.Advance(30 * 24 * time.Hour) // The line to the portal is cut meanwhile.
+	if b.MustRecord(r.ID).HighestCard() == "" {
+		t.Fatal("the silent village has no card")
+	}
+	in := task.Answer{Role: domain.RoleByLink, Unit: fixture.Village, Round: r.Steps[1].At, Act: task.Done, Name: "骆根土", Text: "修好了",
+		At: sent, Key: "one answer"}
+	for range 2 {
+		if outcome, err := task.Enter(t.Context(), app.New(b.Views), b.MustRecord(r.ID), in); err != nil || outcome != task.Counted {
+			t.Fatal(outcome, err)
+		}
+	}
+	b.Advance(time.Minute)
+	r = b.MustRecord(r.ID)
+	for _, e := range r.Clocks {
+		if e.Kind == domain.ClockStop && e.At != sent {
+			t.Errorf("the clock %s stopped %d ms after the answer was sent", e.Clock, e.At-sent)
+		}
+	}
+	for _, card := range r.CardsInForce() {
+		if !card.Lifted {
+			t.Errorf("a card stands for the time in which the answer was on its way: %+v", card)
+		}
+	}
+	answers := slices.DeleteFunc(slices.Concat(r.Steps, r.Appended), func(e domain.Entry) bool { return !domain.IsUnitAnswer(e.Actor) })
+	if len(answers) != 1 {
+		t.Errorf("%+v", answers)
+	}
+	b.Verify()
+}
+
 func TestChasingListsOverdueMattersFirst(t *testing.T) {
 	t.Parallel()
 	b := apptest.New(t)
@@ -79,7 +122,8 @@ func TestChasingListsOverdueMattersFirst(t *testing.T) {
 	signed, hidden, done := dispatch(b, "路灯不亮", fixture.Village), dispatch(b, "家里的事", fixture.Village), dispatch(b, "清垃圾", fixture.Village)
 	b.Take("cadre", signed, "sign", matter.Input{})
 	b.Take("cadre", done, "resolve", matter.Input{Fields: map[string]any{"result": "清了"}})
-	b.Take("leader", hidden, "amend", matter.Input{Fields: map[string]any{"restricted": "minor"}, Inputs: map[string]any{"reason": "supplement"}})
+	restrict := matter.Input{Fields: map[string]any{"restricted": "minor"}, Inputs: map[string]any{"reason": "supplement"}}
+	b.Take("duty", hidden, "amend", restrict)
 
 	units := apptest.Call[tasks.Chasing](b, "leader", "listChasing", "", nil).Units
 	if len(units) != 2 {
@@ -96,7 +140,8 @@ func TestChasingListsOverdueMattersFirst(t *testing.T) {
 		!strings.Contains(lines[2], "路灯不亮，期限") || strings.Contains(lines[2], "还没回复") || lines[3] != "有 1 件未列出，请致电值班室" {
 		t.Errorf("%s", village.Message)
 	}
-	apptest.Call[any](b, "duty", "noteChasingCopied", "unit="+village.Code, tasks.ChasingCopied{Matters: []string{late.ID.String(), done.ID.String()}})
+	listed := tasks.ChasingCopied{Matters: []string{late.ID.String(), done.ID.String()}}
+	apptest.Call[any](b, "duty", "noteChasingCopied", "unit="+village.Code, listed)
 	chased := func(e api.TimelineEntry) bool { return e.Title == "已复制催办消息" }
 	if apptest.Call[tasks.Chasing](b, "duty", "listChasing", "", nil).Units[0].ChasedAt == 0 ||
 		!slices.ContainsFunc(page(b, "duty", late).Timeline, chased) || slices.ContainsFunc(page(b, "duty", done).Timeline, chased) {

@@ -119,11 +119,14 @@ func (t Task) Runs() bool {
 	return !t.Ended && !t.Reported && r.Holder == t.Unit && !r.Suspended && !r.Erased && !r.Refused && records.IsOpen(t.Def, r)
 }
 
-// Replacements returns the steps by which the desk has replaced a link of a task's matter, the oldest first.
+// Replacements returns the steps by which the desk has replaced a link since a task was given. Undoing one revives no link.
 func Replacements(t Task) []domain.Entry {
-	return slices.DeleteFunc(slices.Clone(records.AppendedInOrder(t.Record)), func(e domain.Entry) bool {
-		return e.Step != policy.StepReplaceLink
-	})
+	return slices.DeleteFunc(slices.Clone(t.Record.Steps[t.Place():]), func(e domain.Entry) bool { return e.Step != policy.StepReplaceLink })
+}
+
+// Place returns the position of Given among the matter's steps.
+func (t Task) Place() int {
+	return slices.IndexFunc(t.Record.Steps, func(e domain.Entry) bool { return e.Op == t.Given.Op })
 }
 
 // Answerable reports whether somebody without an account can answer a task.

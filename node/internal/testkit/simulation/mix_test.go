@@ -106,6 +106,9 @@ func (w *world) nextMove() move {
 	} else {
 		l.add(1.5, "line", "heal", "all")
 	}
+	if len(m.links) > 0 {
+		l.add(2+l.taste("links"), "group", "answer", m.name)
+	}
 	if m.receipt != nil {
 		l.add(l.taste("follow"), "citizen", "follow", m.name)
 	}
@@ -171,6 +174,8 @@ func (x *mix) weigh(m *matter, a action) float64 {
 		return 0.5 * x.taste(a.Step) // These lead in circles.
 	case a.Step == domain.StepWithdrawEntry:
 		return x.taste(a.Step) * x.atJoint(m)
+	case a.Step == "paste":
+		return 4 * x.taste("links")
 	case a.Step == "decide":
 		return 5 * x.taste("decide")
 	case oneOf(effect, domain.OfferTo, domain.Recall):

@@ -33,6 +33,7 @@ type matter struct {
 	kind         *domain.Definition
 	numbers      []string                      // all that it was given
 	receipt      map[string]string             // what its citizen types into the portal
+	links        []chatLink                    // that the desk has pasted into a group
 	answers      []*marker                     // what that citizen has read from the office
 	judged       string                        // the facts under which rule 3 was last judged
 	papers       map[*person]map[string]string // the names of signed and issued papers, by reader and text

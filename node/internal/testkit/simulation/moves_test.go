@@ -74,6 +74,7 @@ var buttons = []button{
 	{"hand_receipt", func(p *person, pg *page) bool { // A page offers none for a part that is on the receipt of its call.
 		return !p.inUnit() && pg.Citizen != nil && !pg.Citizen.Reads && (pg.Portal == nil || !pg.Portal.HasReceipt)
 	}, (*form).handReceipt},
+	{"paste", mayPaste, (*form).paste},
 	{"respond", atDesk, (*form).respond},
 	{"retell", func(p *person, pg *page) bool {
 		return handles(p, pg) && !pg.Restricted && pg.Fields["outcome"].V != nil
@@ -167,6 +168,8 @@ func (f *form) perform() bool {
 		return false
 	case f.who == "citizen":
 		return f.follow()
+	case f.who == "group":
+		return f.answerByLink()
 	case f.who == "office":
 		f.w.finish(f.m)
 	default:

@@ -109,6 +109,7 @@ func (w *world) judgeHistory(routes routeSet) {
 		w.nothingIsLost(found)
 	}
 	w.judgeReceipts()
+	w.judgeLinks()
 	w.judgeOutbox()
 	w.twinsAreNoticed()
 	w.screensAgree()

@@ -310,7 +310,7 @@ steps:
     roles: [duty_officer, leader, county_officer]
     where: [custodian]
     note: required # who took the call there
-  - {id: replace_link, title: {zh: 更换回复链接, en: Replace the link}, effect: note, from: [dispatched, in_progress],
+  - {id: replace_link, title: {zh: 更换回复链接, en: Replace the link}, effect: move, from: [dispatched, in_progress],
       roles: [duty_officer, leader, county_officer], where: [custodian]}
   # The desk takes sign, arrive and resolve for a unit that works by telephone.
   - id: sign
