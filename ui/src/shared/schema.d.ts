@@ -2202,8 +2202,8 @@ export interface paths {
         get: operations["replyToCalloutByAddress"];
         put?: never;
         /**
-         * What somebody replied to the message or the call of a call-out
-         * @description What somebody replied to the message or the call of a call-out. For a system whose key allows it.
+         * What somebody replied to the message or the call of a call-out, or to the text about a task
+         * @description What somebody replied to the message or the call of a call-out, or to the text about a task. For a system whose key allows it.
          */
         post: operations["replyToCallout"];
         delete?: never;
@@ -7142,6 +7142,7 @@ export interface components {
             step?: string;
         };
         Callable: {
+            contact?: boolean;
             id: string;
             name: string;
             office: string;
@@ -7150,6 +7151,7 @@ export interface components {
             ways: string[];
         };
         CallableEntry: {
+            contact?: boolean;
             id: string;
             lapsed?: boolean;
             name: string;
@@ -7172,6 +7174,7 @@ export interface components {
             answered_at?: number;
             arrived_at?: number;
             called_at?: number;
+            contact?: boolean;
             id: string;
             left_at?: number;
             messages?: components["schemas"]["MessageState"][];
@@ -7232,6 +7235,7 @@ export interface components {
             answered: number;
         };
         CalloutReply: {
+            call?: string;
             phone: string;
             text: string;
         };
@@ -16409,6 +16413,7 @@ export interface operations {
             query?: {
                 phone?: string;
                 text?: string;
+                call?: string;
                 key?: string;
             };
             header?: never;

@@ -46,7 +46,8 @@ func (b *Callouts) advance(ctx context.Context) (failed error) {
 	b.deciding.Lock()
 	defer b.deciding.Unlock()
 	for _, tenant := range b.seats() {
-		failed = errors.Join(failed, b.followResponses(ctx, tenant), b.followAlarms(ctx, tenant))
+		_, err := b.seatedSince(tenant) // It is noted at once, so that codes are free when they are needed.
+		failed = errors.Join(failed, err, b.followResponses(ctx, tenant), b.followAlarms(ctx, tenant))
 		running, err := incident.Of(b.app).CallOuts(tenant)
 		failed = errors.Join(failed, err, b.shareArrivals(ctx, running))
 		for _, r := range running {
@@ -361,7 +362,7 @@ func peopleOf(p *policy.Policy, tenant, unit string) []string {
 	for _, id := range p.People(tenant) {
 		acc := p.Accounts[id]
 		switch {
-		case !acc.Active() || !actsFor(p, acc, unit):
+		case !acc.InService() || !actsFor(p, acc, unit):
 		case acc.Home == unit:
 			own = append(own, id.String())
 		default:

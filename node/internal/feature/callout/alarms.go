@@ -246,7 +246,7 @@ func (b *Callouts) endSpentRounds(ctx context.Context, tenant string) (anyRuns b
 	return anyRuns, firstRounds, nil
 }
 
-// deskPeople returns those who can acknowledge an alarm and have a telephone: the shift, its leader, the other leaders,
+// deskPeople returns those who answer for an alarm and have a telephone: the shift, its leader, the other leaders,
 // and then the other duty officers.
 func (b *Callouts) deskPeople(tenant string) ([]string, error) {
 	p := b.app.Node.Policy()
@@ -270,9 +270,9 @@ func (b *Callouts) deskPeople(tenant string) ([]string, error) {
 	if err != nil { // The alarm must go out all the same.
 		b.app.Log.Error("the absences cannot be read for an alarm", "error", err)
 	}
-	present := slices.DeleteFunc(slices.Clone(order), func(id string) bool { return standIns[id] != "" })
+	present := slices.DeleteFunc(slices.Clone(order), func(id string) bool { return standIns[id] != "" || !b.hasLogin(id) })
 	var people []string
-	for _, id := range append(present, order...) { // Whoever is away is called last.
+	for _, id := range append(present, order...) { // Whoever is away, or has no login to acknowledge with, is called last.
 		user, _ := envelope.ParseRecordID(id) // These are accounts.
 		if has(id, route.Desk.Who...) && !slices.Contains(people, id) && b.app.Directory.OfficePhone(user) != "" {
 			people = append(people, id)

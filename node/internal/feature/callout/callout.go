@@ -35,18 +35,22 @@ func init() { catalog.Bring(kinds) }
 
 // Callouts of a box.
 type Callouts struct {
-	app          *app.App
-	integrations *integration.Service
-	county       *countywide.Setting // the county's gateway
-	deciding     sync.Mutex          // nobody is called twice
-	spending     sync.Mutex          // guards the counts of the reserve
-	wakes        []chan struct{}
-	textsQueued  atomic.Bool // Call-outs wait for the SIM card, so citizens' messages stand back.
-	troubles     sync.Map    // for each way whose last message failed, a domain.Text that says why
-	pacer        pacer
-	posts        *facts.Set // what the group was told
-	deliveries   *facts.Set
-	toTelephones app.Destination
+	app              *app.App
+	integrations     *integration.Service
+	county           *countywide.Setting // the county's gateway
+	deciding         sync.Mutex          // nobody is called twice
+	spending         sync.Mutex          // guards the counts of the reserve
+	coding           sync.Mutex          // no reply code is given twice
+	replying         sync.Mutex          // a gateway's repeat waits for the first
+	wakes            []chan struct{}
+	textsQueued      atomic.Bool // Call-outs wait for the SIM card, so citizens' messages stand back.
+	dispatchesQueued atomic.Bool // Texts about emergencies do.
+	confirmations    confirmations
+	troubles         sync.Map // for each way whose last message failed, a domain.Text that says why
+	pacer            pacer
+	posts            *facts.Set // what the group was told
+	deliveries       *facts.Set
+	toTelephones     app.Destination
 }
 
 const lookEvery = 5 * time.Second
@@ -86,6 +90,8 @@ func New(a *app.App, reg *app.Registry, integrations *integration.Service) *Call
 			jobs.Job{Name: name + "_receipts", Every: lookEvery, Run: ask, Unchecked: true})
 	}
 	reg.Job(jobs.Job{Name: "callouts.post", Every: lookEvery, Wake: b.newWake(), Run: b.tellGroups, Unchecked: true})
+	b.confirmations.wake = make(chan struct{}, 1)
+	reg.Job(jobs.Job{Name: "callouts.confirm", Every: lookEvery, Wake: b.confirmations.wake, Run: b.sendConfirmations, Unchecked: true})
 	dispatched, carded := make(chan struct{}, 1), make(chan struct{}, 1)
 	reg.OnCommit(func(rows []store.Row) {
 		if slices.ContainsFunc(rows, func(row store.Row) bool { return records.IsEmergency(row.Record) }) {
@@ -94,8 +100,9 @@ func New(a *app.App, reg *app.Registry, integrations *integration.Service) *Call
 	})
 	b.integrations.AddSender(integration.Sender{Held: b.heldTexts, Wake: func() { ledger.Signal(dispatched); ledger.Signal(carded) }})
 	reg.Job(jobs.Job{Name: "callouts.dispatches", Every: 4 * lookEvery, Wake: dispatched, Run: b.textDispatches, Unchecked: true},
-		jobs.Job{Name: "callouts.cards", Every: 5 * time.Minute, Wake: carded, Run: b.textCards, Unchecked: true})
-	task.Texts.Provide(reg, func(task.Task) ([]task.Texted, error) { return nil, nil }) // The gateway sends no task yet.
+		jobs.Job{Name: "callouts.cards", Every: 5 * time.Minute, Wake: carded, Run: b.textCards, Unchecked: true},
+		jobs.Job{Name: "callouts.tasks", Every: 4 * lookEvery, Run: b.textTasks, Unchecked: true})
+	task.Texts.Provide(reg, b.textsAbout)
 	return b
 }
 

@@ -27,10 +27,10 @@ func (b *Callouts) inOfficeHours() bool {
 
 // freshRedCards returns the red cards against a matter's holder that were issued since the previous working day began.
 // An upgrade or a new gateway therefore sends nothing for older ones.
-func (b *Callouts) freshRedCards(f lookup.Found) (fresh []envelope.OpID) {
+func (b *Callouts) freshRedCards(g Gateway, f lookup.Found) (fresh []envelope.OpID, phones map[string]string) {
 	r := f.Record
-	if r.HighestCard() != records.Red {
-		return nil
+	if r.HighestCard() != records.Red || !g.provider(muster.SMS).reminds() {
+		return nil, nil
 	}
 	today := clock.DayOf(b.integrations.Now().UnixMilli())
 	first := today - 1
@@ -46,7 +46,10 @@ func (b *Callouts) freshRedCards(f lookup.Found) (fresh []envelope.OpID) {
 			fresh = append(fresh, e.Op)
 		}
 	}
-	return fresh
+	if len(fresh) == 0 {
+		return nil, nil
+	}
+	return fresh, b.handlerPhones(f)
 }
 
 // textCards sends each telephone one text for all its new red cards.
@@ -55,9 +58,6 @@ func (b *Callouts) textCards(ctx context.Context) error {
 		return nil
 	}
 	return b.eachOwed(b.freshRedCards, func(tenant string, g Gateway, owed []handlerText) (failed error) {
-		if !g.provider(muster.SMS).reminds() {
-			return nil
-		}
 		byPhone := map[string][]handlerText{}
 		for _, t := range owed {
 			byPhone[t.phone] = append(byPhone[t.phone], t)
@@ -86,8 +86,8 @@ func (b *Callouts) textCardsOf(ctx context.Context, tenant string, g Gateway, ca
 	}
 	m := b.messageFrom(tenant)
 	m.Reason, m.IsReminder = released.Format("%s件事项被亮红牌", released.Number[released.Message](len(matters))), true
-	m.Text = released.Format("你单位承办的%s%s，请尽快办理。", m.Reason, number)
-	d, err := b.textHandler(ctx, tenant, g, cards[0], m)
+	m.Text = m.signed(m.withDutyPhone(released.Format("你单位承办的%s%s，请尽快办理。", m.Reason, number)))
+	d, err := b.textHandler(ctx, tenant, g, cards[0], rankCard, func() (Message, error) { return m, nil })
 	if d.N == 0 || d.retried() {
 		return err
 	}

@@ -35,6 +35,7 @@ type Message struct {
 	Mentions   []string // the telephones that a post to the group calls on
 	ForCitizen bool     // it takes the citizens' template
 	IsReminder bool     // it takes the template for red cards
+	Share      string   // under which a routine text is counted instead of its way
 	At         time.Time
 	// These fill the variables of a template.
 	Organisation, Village, Reason, DutyPhone messageText

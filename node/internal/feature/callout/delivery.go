@@ -66,6 +66,9 @@ func (b *Callouts) routeOf(p *GatewayProvider, root, phone string) string {
 	return hex.EncodeToString(b.app.Node.Pseudonym(string(settings) + root + dialled(phone))[:8])
 }
 
+// messageID is the name under which a gateway gets the message of a delivery.
+func messageID(key string) string { return strings.ReplaceAll(key, "/", ".") }
+
 // outcome is what came of one try.
 type outcome struct {
 	delivery
@@ -99,7 +102,7 @@ func (b *Callouts) deliver(ctx context.Context, tenant, key string, last deliver
 		b.troubles.Store(m.Way, lost.text())
 	}
 	if d.State != muster.Refused {
-		err = errors.Join(err, b.spend(m.Way, m.To))
+		err = errors.Join(err, b.spend(cmp.Or(m.Share, m.Way), m.To))
 	}
 	return outcome{d, took.answer, lost}, errors.Join(err, b.deliveries.Put(ctx, tenant, key, d))
 }

@@ -153,19 +153,3 @@ func TestWrongSettingsNameTheirField(t *testing.T) {
 		}
 	}
 }
-
-func TestReplies(t *testing.T) {
-	for want, texts := range map[string][]string{
-		acknowledged: {"收到", " 收到！", "好的，收到。", "已收到，谢谢", "ＯＫ", "收到👌"},
-		"coming":     {"1", "１。", "1#", "收到，马上到", "1 马上到", "我马上就到"},
-		"there":      {"2", "已到", "收到 已到现场", "到了"},
-		"cannot":     {"3", "收到，去不了", "收到但是我来不了", "到不了"},
-		"":           {"", "啥", "没收到", "收到？", "还没到", "12", "马上到不了", "收到，在外地", "谢谢", "不好", "到了吗"},
-	} {
-		for _, text := range texts {
-			if got := readReply(text); got != want {
-				t.Errorf("%q is read as %q, not %q", text, got, want)
-			}
-		}
-	}
-}

@@ -86,7 +86,7 @@ func (b *Callouts) tellGroup(ctx context.Context, s *standing) (posted bool, err
 	if !ready {
 		return false, nil
 	}
-	m, unread := b.message(s, true, false)
+	m, unread := b.message(s, true, false, messageText{})
 	m.ID, m.Way, m.Mentions = postKey(r, len(told)), wayGroup, mentions
 	if _, err := b.deliver(ctx, r.Custodian, m.ID, post, through, m); err != nil {
 		return true, err

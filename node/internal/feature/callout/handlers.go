@@ -4,7 +4,6 @@ import (
 	"context"
 	"errors"
 	"slices"
-	"strings"
 
 	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/node/domain"
@@ -16,7 +15,7 @@ import (
 )
 
 // Those who handle a matter get a text when they are sent to an emergency, and when it has a red card.
-// A text names no person and has none of the matter's words.
+// Only that to a unit's contact has words of the matter.
 
 // handlerText is a text that one handler is owed.
 type handlerText struct {
@@ -26,15 +25,22 @@ type handlerText struct {
 	last       delivery
 }
 
-// textRule returns the operations on a matter for which its handlers are owed a text now.
-type textRule func(f lookup.Found) []envelope.OpID
+// textRule returns the operations on a matter for which a text is owed now, and the mobile numbers that are owed one, each with
+// the account or unit that has it.
+type textRule func(g Gateway, f lookup.Found) (causes []envelope.OpID, phones map[string]string)
 
-// handlerPhones returns the mobile numbers of those who hold a matter and may read it, each with the account or unit that has it.
-// Named handlers go before the rest of their unit, and the office's own number stands in where nobody has one.
+func handlerKey(cause envelope.OpID, owner string) string {
+	return "handler/" + domain.OpText(cause) + "/" + owner
+}
+
+func isMobile(dialled string) bool { return len(dialled) == 11 && dialled[0] == '1' }
+
+// handlerPhones returns the mobile numbers of those who hold a matter and may read it.
+// Named handlers go before the rest of their unit, and the unit's contact stands in where nobody has one.
 func (b *Callouts) handlerPhones(f lookup.Found) map[string]string {
 	p, r, phones := b.app.Node.Policy(), f.Record, map[string]string{}
 	add := func(owner, phone string) {
-		if phone = dialled(phone); len(phone) == 11 && phone[0] == '1' && owner > phones[phone] {
+		if phone = dialled(phone); isMobile(phone) && owner > phones[phone] {
 			phones[phone] = owner
 		}
 	}
@@ -55,13 +61,14 @@ func (b *Callouts) handlerPhones(f lookup.Found) map[string]string {
 		}
 	}
 	if (len(phones) == 0 || !p.Peopled(r.Holder)) && !domain.Accuses(f.Def, r) {
-		add(r.Holder, b.app.Directory.UnitPhone(p, r.Holder))
+		_, phone := b.unitContact(r.Holder)
+		add(r.Holder, phone)
 	}
 	return phones
 }
 
 // owedTexts returns the texts of a rule that have not left yet. One matter that cannot be read hides no other.
-func (b *Callouts) owedTexts(tenant string, rule textRule) (owed []handlerText, failed error) {
+func (b *Callouts) owedTexts(tenant string, g Gateway, rule textRule) (owed []handlerText, failed error) {
 	p := b.app.Node.Policy()
 	for _, kind := range p.Casework() {
 		hits, err := b.app.Records.Index(records.KeyOf("o", tenant, kind))
@@ -76,9 +83,10 @@ func (b *Callouts) owedTexts(tenant string, rule textRule) (owed []handlerText, 
 				continue
 			}
 			f := lookup.WithoutSight(def, r)
-			for _, cause := range rule(f) {
-				for phone, owner := range b.handlerPhones(f) {
-					t := handlerText{about: f, cause: cause, key: "handler/" + domain.OpText(cause) + "/" + owner, phone: phone}
+			causes, phones := rule(g, f)
+			for _, cause := range causes {
+				for phone, owner := range phones {
+					t := handlerText{about: f, cause: cause, key: handlerKey(cause, owner), phone: phone}
 					t.last, err = b.delivery(tenant, t.key)
 					if failed = errors.Join(failed, err); err == nil && (t.last.N == 0 || t.last.retried()) {
 						owed = append(owed, t)
@@ -100,26 +108,31 @@ func (b *Callouts) eachOwed(rule textRule, send func(tenant string, g Gateway, o
 			continue
 		}
 		failed = errors.Join(failed, b.app.Records.Refresh())
-		owed, err := b.owedTexts(tenant, rule)
+		owed, err := b.owedTexts(tenant, g, rule)
 		owed = slices.DeleteFunc(owed, func(t handlerText) bool { return hold.Holds(t.cause) })
 		failed = errors.Join(failed, err, send(tenant, g, owed))
 	}
 	return failed
 }
 
-// textHandler makes one try if it is due and the provider takes one. The count of the result is 0 otherwise.
-func (b *Callouts) textHandler(ctx context.Context, tenant string, g Gateway, t handlerText, m Message) (delivery, error) {
-	now := b.integrations.Now()
-	if !t.last.due(now.UnixMilli(), b.routeOf(g.provider(muster.SMS), g.Root, t.phone)) {
+// textHandler makes one try if it is due, the provider takes one, and the message has a text. The count of the result is 0 otherwise.
+func (b *Callouts) textHandler(
+	ctx context.Context, tenant string, g Gateway, t handlerText, r rank, message func() (Message, error),
+) (delivery, error) {
+	if !t.last.due(b.integrations.Now().UnixMilli(), b.routeOf(g.provider(muster.SMS), g.Root, t.phone)) {
 		return delivery{}, nil
 	}
-	through, ready := b.pacer.take(g, muster.SMS, now)
+	through, ready := b.carrierFor(g, r)
 	if !ready {
-		return delivery{}, nil
+		return delivery{State: muster.Waiting}, nil
 	}
-	m.ID, m.Way, m.To, m.Text = strings.ReplaceAll(t.key, "/", "."), muster.SMS, t.phone, m.signed(m.withDutyPhone(m.Text))
+	m, unread := message()
+	if m.Text.IsEmpty() {
+		return delivery{}, unread
+	}
+	m.ID, m.Way, m.To = messageID(t.key), muster.SMS, t.phone
 	out, err := b.deliver(ctx, tenant, t.key, t.last, through, m)
-	return out.delivery, err
+	return out.delivery, errors.Join(unread, err)
 }
 
 // heldTexts tells the desk how many texts to handlers wait at the send gate.
@@ -128,13 +141,12 @@ func (b *Callouts) heldTexts(tenant string, hold integration.SendHold) ([]domain
 	if err != nil || g.provider(muster.SMS) == nil || !slices.Contains(b.seats(), tenant) {
 		return nil, err
 	}
-	owed, err := b.owedTexts(tenant, func(f lookup.Found) []envelope.OpID {
-		causes := b.unansweredDispatch(f)
-		if g.provider(muster.SMS).reminds() {
-			causes = append(causes, b.freshRedCards(f)...)
-		}
-		return slices.DeleteFunc(causes, func(cause envelope.OpID) bool { return !hold.Holds(cause) })
-	})
+	var owed []handlerText
+	for _, rule := range []textRule{b.unansweredDispatch, b.freshRedCards, b.freshTasks} {
+		texts, unread := b.owedTexts(tenant, g, rule)
+		owed, err = append(owed, texts...), errors.Join(err, unread)
+	}
+	owed = slices.DeleteFunc(owed, func(t handlerText) bool { return !hold.Holds(t.cause) })
 	if len(owed) == 0 {
 		return nil, err
 	}

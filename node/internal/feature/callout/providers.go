@@ -69,6 +69,7 @@ type preset struct {
 	signsIn  bool   // it needs an account and a secret
 	tokenKey string // the parameter in a robot's address that is its secret
 	pace     pace   // for each SIM card or robot; zero for no limit
+	routine  pace   // of routine texts; zero for routinePace
 	// A provider that gives receipts has these. reference finds its name for a message in the answer to sending it.
 	reference func(answer string) string
 	receipt   func(carrier, context.Context, awaitedReceipt, time.Time) (receipt, error)
@@ -83,9 +84,9 @@ var (
 )
 
 var presets = map[string]preset{
-	presetYeastar:  {ways: onlySMS, send: yeastar.send, signsIn: true, pace: pace{1, 10 * time.Second}},
-	"openvox":      {ways: onlySMS, send: openVox.send, signsIn: true},
-	"kannel":       {ways: onlySMS, send: kannel.send, signsIn: true},
+	presetYeastar:  {ways: onlySMS, send: yeastar.send, signsIn: true, pace: pace{1, 10 * time.Second}, routine: routineBySIM},
+	"openvox":      {ways: onlySMS, send: openVox.send, signsIn: true, routine: routineBySIM},
+	"kannel":       {ways: onlySMS, send: kannel.send, signsIn: true, routine: routineBySIM},
 	presetMAS:      {ways: onlySMS, send: carrier.mas, signsIn: true},
 	presetAliyun:   {ways: smsAndVoice, send: carrier.aliyun, signsIn: true, reference: aliyunReference, receipt: carrier.aliyunReceipt},
 	presetGet:      {ways: smsAndVoice, send: carrier.get},

@@ -5,7 +5,6 @@ import (
 	"context"
 	"errors"
 	"slices"
-	"strings"
 	"sync"
 	"time"
 
@@ -90,7 +89,7 @@ func (b *Callouts) sendQueue(ctx context.Context, way string) (failed error) {
 			}
 			kept, err := b.reserved(q.of.rank, way, phone)
 			if failed = errors.Join(failed, err); kept {
-				tried[q.key], failed = true, errors.Join(failed, b.keepBack(ctx, q))
+				tried[q.key], failed = true, errors.Join(failed, b.keepBack(ctx, q.of.record.Custodian, q.key, q.of.last[q.key]))
 			} else if through, ready := b.pacer.take(q.of.gateway, way, b.integrations.Now()); ready {
 				tried[q.key], numbers = true, append(numbers, phone)
 				all.Go(func() { results[n] = jobs.Safely(func() error { return b.sendQueued(ctx, q, way, through) }) })
@@ -105,25 +104,30 @@ func (b *Callouts) sendQueue(ctx context.Context, way string) (failed error) {
 }
 
 // keepBack refuses a message for the sake of the reserve.
-func (b *Callouts) keepBack(ctx context.Context, q queued) error {
-	d := delivery{N: q.of.last[q.key].N + 1, At: b.integrations.Now().UnixMilli(), State: muster.Refused, Why: whyForReserve}
-	err := b.deliveries.Put(ctx, q.of.record.Custodian, q.key, d)
+func (b *Callouts) keepBack(ctx context.Context, tenant, key string, last delivery) error {
+	d := delivery{N: last.N + 1, At: b.integrations.Now().UnixMilli(), State: muster.Refused, Why: whyForReserve}
+	err := b.deliveries.Put(ctx, tenant, key, d)
 	if err == nil {
-		b.announce(q.key)
+		b.announce(key)
 	}
 	return err
 }
 
 // sendQueued also notes the try in the record. The history shows it, and it reaches other boxes at every rules level.
 func (b *Callouts) sendQueued(ctx context.Context, q queued, way string, through carrier) error {
-	r := q.of.record
-	m, unread := b.message(q.of, b.hasAccount(q.who), q.of.gateway.Replies)
-	m.ID, m.Way, m.To = strings.ReplaceAll(q.key, "/", "."), way, q.of.contacts[q.who].Phone
+	r, phone := q.of.record, q.of.contacts[q.who].Phone
+	var code messageText
+	var uncoded error // The message must go without it.
+	if way == muster.SMS && q.of.gateway.takesCodes() {
+		code, uncoded = b.giveCode(r.Custodian, phone, replyCode{Key: q.key, Record: r.ID})
+	}
+	m, unread := b.message(q.of, b.hasLogin(q.who), q.of.gateway.Replies, code)
+	m.ID, m.Way, m.To = messageID(q.key), way, phone
 	out, err := b.deliver(ctx, r.Custodian, q.key, q.of.last[q.key], through, m)
 	if out.N == 0 {
 		return err
 	}
 	_, unnoted := b.app.Commands.Step(ctx, b.app.Commands.SystemCaller(r.Custodian), r.ID, muster.StepCall, "",
 		call(q.who, way, out.State == muster.Refused))
-	return errors.Join(unread, err, unnoted)
+	return errors.Join(uncoded, unread, err, unnoted)
 }

@@ -11,7 +11,7 @@ import (
 func (b *Callouts) receivers(tenant string) (all []view.Receiver, err error) {
 	g, err := b.gateway(tenant)
 	for _, way := range g.allWays() {
-		r := view.Receiver{Name: "短信网关", What: "被召集人员、承办人和留了手机号的群众的号码，以及短信内容"}
+		r := view.Receiver{Name: "短信网关", What: "被召集人员、承办人、承办单位的联系人和留了手机号的群众的号码，以及短信内容"}
 		switch way {
 		case muster.Voice:
 			r = view.Receiver{Name: "语音网关", What: "被召集人员的号码和呼叫内容"}

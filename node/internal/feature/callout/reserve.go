@@ -1,7 +1,6 @@
 package callout
 
 import (
-	"encoding/json"
 	"slices"
 	"time"
 
@@ -20,7 +19,15 @@ const (
 	rankUnverified                  // an alarm that an anonymous sender can cause
 	rankUnverifiedAgain             // a later round for such an alarm, or for a cry
 	rankDrill
-	rankCard // a red card, whose text waits for its share
+	rankCard    // a red card, whose text waits for its share
+	rankRoutine // an ordinary task or a confirmation
+)
+
+// Routine texts are counted apart from the ways, so they spend nothing of what an alarm may send.
+const (
+	shareTasks         = "tasks"
+	shareConfirmations = "confirmations"
+	shareNotUnderstood = "not understood"
 )
 
 var bucketSpent = localdb.Cache("callout_spent")
@@ -34,6 +41,9 @@ var allowances = map[string]map[rank][]pace{
 		rankReminder: {{10, day}, {3, time.Hour}}, rankUnverifiedAgain: {{6, day}, {3, time.Hour}}},
 	muster.SMS: {rankNewAlarm: {{45, day}}, rankCry: {{35, day}}, rankUnverified: {{35, day}}, rankReminder: {{30, day}},
 		rankUnverifiedAgain: {{20, day}}, rankCard: {{15, day}, {2, time.Hour}}},
+	shareTasks:         {rankRoutine: {{15, day}}},
+	shareConfirmations: {rankRoutine: {{20, day}}},
+	shareNotUnderstood: {rankRoutine: {{3, day}}},
 }
 
 func (b *Callouts) spentKey(way, phone string) []byte {
@@ -42,10 +52,7 @@ func (b *Callouts) spentKey(way, phone string) []byte {
 
 // spent returns the times of the messages that a number had lately.
 func (b *Callouts) spent(way, phone string, within time.Duration) (times []int64, err error) {
-	value, found, err := b.app.KV.Get(bucketSpent, b.spentKey(way, phone))
-	if found {
-		err = json.Unmarshal(value, &times)
-	}
+	_, err = b.getLocal(bucketSpent, b.spentKey(way, phone), &times)
 	since := b.integrations.Now().Add(-within).UnixMilli()
 	return slices.DeleteFunc(times, func(at int64) bool { return at <= since }), err
 }
@@ -60,8 +67,7 @@ func (b *Callouts) spend(way, phone string) error {
 	if err != nil {
 		return err
 	}
-	value, _ := json.Marshal(append(times, b.integrations.Now().UnixMilli())) // Numbers always encode.
-	return b.app.KV.Put(bucketSpent, b.spentKey(way, phone), value, time.Now().Add(day))
+	return b.putLocal(bucketSpent, b.spentKey(way, phone), append(times, b.integrations.Now().UnixMilli()), day)
 }
 
 // reserved reports whether the rest of a number's limit is kept for higher ranks.

@@ -56,6 +56,8 @@ type Callable struct {
 	Office string   `json:"office"`
 	Phone  string   `json:"phone,omitempty"`
 	Ways   []string `json:"ways"` // page while one is open, sms, voice, group; with none somebody has to telephone
+
+	Contact bool `json:"contact,omitempty"` // They have no login, so their message holds the title.
 }
 
 // Called is one with what came of calling them.
@@ -121,12 +123,12 @@ type OwnCallout struct {
 
 const mostEnded = 20 // in a list, beside all that run
 
-// staffOf are the accounts of a tenant that work on matters.
+// staffOf are the people of a tenant who work on matters, with or without a login.
 func staffOf(p *policy.Policy, tenant string) map[string]*policy.Account {
 	out := map[string]*policy.Account{}
 	for _, id := range p.People(tenant) {
 		acc := p.Accounts[id]
-		if acc.Active() && acc.Username != records.BreakGlassUser && slices.ContainsFunc(acc.Grants, func(g domain.Grant) bool {
+		if acc.InService() && acc.Username != records.BreakGlassUser && slices.ContainsFunc(acc.Grants, func(g domain.Grant) bool {
 			return g.Role != domain.RoleCountyOfficer && slices.Contains(route.Matters.Who, g.Role)
 		}) {
 			out[id.String()] = acc
@@ -140,7 +142,7 @@ func (b *Callouts) describe(g Gateway, id string) Callable {
 	user, _ := envelope.ParseRecordID(id) // the field holds accounts
 	out := Callable{ID: id, Name: b.app.Directory.StaffName(user), Phone: b.app.Directory.OfficePhone(user), Ways: []string{}}
 	if acc := p.Accounts[user]; acc != nil {
-		out.Unit, out.Office = acc.Home, p.Name(acc.Home)
+		out.Unit, out.Office, out.Contact = acc.Home, p.Name(acc.Home), !acc.HasLogin()
 	}
 	if b.app.Sessions.Online(user) {
 		out.Ways = append(out.Ways, muster.Page)
@@ -229,7 +231,7 @@ func (b *Callouts) show(c policy.Caller, r *domain.Record) (out Callout, err err
 			return out, err
 		}
 		out.People = append(out.People, one)
-		out.Wordless = out.Wordless || wordless && len(p.Ways) > 0 && s.needsWords(b.hasAccount(p.ID))
+		out.Wordless = out.Wordless || wordless && len(p.Ways) > 0 && s.needsWords(b.hasLogin(p.ID))
 	}
 	for _, team := range s.Spent(now) {
 		out.Lacking = append(out.Lacking, b.app.Node.Policy().Name(team.Unit))

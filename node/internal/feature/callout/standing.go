@@ -54,7 +54,7 @@ func (b *Callouts) standingOf(r *domain.Record) (s *standing, err error) {
 			s.last[s.key(p.ID, way)] = reconcile(p, way, d)
 		}
 		for _, post := range s.posts {
-			if who.Phone != "" && b.hasAccount(p.ID) && slices.Contains(post.People, place) { // No post calls on anybody else.
+			if slices.Contains(who.Ways, wayGroup) && slices.Contains(post.People, place) { // No post calls on anybody else.
 				s.last[s.key(p.ID, wayGroup)] = post
 				p.Tries = append(p.Tries, muster.Try{Way: wayGroup, At: post.At, State: post.State})
 			}
@@ -85,9 +85,11 @@ func reconcile(p *muster.Person, way string, d delivery) delivery {
 	return d
 }
 
-func (b *Callouts) hasAccount(id string) bool {
+// hasLogin is false for a contact and for the entry of a register.
+func (b *Callouts) hasLogin(id string) bool {
 	user, _ := envelope.ParseRecordID(id) // What is no ID names no account.
-	return b.app.Node.Policy().Accounts[user] != nil
+	account := b.app.Node.Policy().Accounts[user]
+	return account != nil && account.HasLogin()
 }
 
 // over reports whether the cause of a call-out has gone, even if the call-out has yet to be ended.

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"errors"
+	"slices"
 	"strings"
 
 	"github.com/fengqiao/fengqiao/node/domain"
@@ -22,6 +23,7 @@ const (
 	Progress = wire.TaskProgress
 	Done     = wire.TaskDone
 	Cannot   = wire.TaskCannot
+	Unclear  = "unclear" // a text that only a person can read; it stands for no step
 )
 
 const stepFeedback = "feedback"
@@ -67,6 +69,9 @@ const (
 
 // Words returns the answer as a sentence that stands by itself.
 func (in Answer) Words() string {
+	if in.Act == Unclear {
+		return in.Text
+	}
 	return strings.TrimSuffix(wire.TaskActs[in.Act].ZH+"："+in.Text, "：")
 }
 
@@ -74,7 +79,7 @@ func (in Answer) Words() string {
 func Enter(ctx context.Context, a *app.App, r *domain.Record, in Answer) (Outcome, error) {
 	p := a.Node.Policy()
 	def, known := p.Definition(r.Definition)
-	if !known || steps[in.Act] == "" {
+	if !known || steps[in.Act] == "" && in.Act != Unclear {
 		return 0, errs.ErrNotFound
 	}
 	_, stepped, err := a.Commands.Applied(in.Caller(PartStep))
@@ -86,9 +91,10 @@ func Enter(ctx context.Context, a *app.App, r *domain.Record, in Answer) (Outcom
 		return 0, err
 	}
 	all := History(def, r)
-	if n := len(all); n > 0 && !noted && all[n-1].Unit == in.Unit && all[n-1].Work.At == in.Round && !all[n-1].Ended {
+	mayCount := !noted && in.Act != Unclear
+	if n := len(all); n > 0 && mayCount && all[n-1].Unit == in.Unit && all[n-1].Work.At == in.Round && !all[n-1].Ended {
 		t := all[n-1]
-		if in.Act == Received && in.Text == "" && len(t.Answers(p)) > 0 {
+		if in.Act == Received && in.Text == "" && slices.ContainsFunc(t.Answers(p), func(e domain.Entry) bool { return meant(e) != "" }) {
 			return Repeated, nil
 		}
 		// A step during an offer would conflict with its acceptance.
@@ -140,7 +146,9 @@ func tellDesk(ctx context.Context, a *app.App, r *domain.Record, in Answer, note
 	caller := in.Caller(PartNote)
 	if !noted {
 		input := in.input(a)
-		input.Note, input.Inputs["step"] = in.Words(), steps[in.Act]
+		if input.Note = in.Words(); in.Act != Unclear {
+			input.Inputs["step"] = steps[in.Act]
+		}
 		if _, err := a.Commands.StepWith(ctx, caller, r.ID, records.StepNote, "", input, nil); err != nil {
 			return err
 		}

@@ -27,6 +27,9 @@ const rows = computed<Row[]>(() => {
   return [...entries.filter((e) => e.proposed), ...shown.value, ...entries.filter((e) => !e.proposed)]
 })
 const near = computed(() => shown.value.filter((p) => props.village && p.unit.startsWith(props.village)))
+/** Whoever has no page reads the desk's words in their message. */
+const needsWords = computed(() =>
+  [...data.value?.entries ?? [], ...data.value?.items.filter((p) => p.contact) ?? []].some((p) => form.people.includes(p.id)))
 const add = (people: { id: string }[]) => { form.people = [...new Set([...form.people, ...people.map((p) => p.id)])] }
 const key = newKey()
 const { busy, problem, run } = useTask()
@@ -47,7 +50,7 @@ const send = () => run(async () => {
         </button>
       </p>
       <label class="field">{{ t('what') }} <input v-model="form.title" required maxlength="200"></label>
-      <p v-if="data?.entries.some((e) => form.people.includes(e.id))" :class="data.wordless ? 'note' : 'soft small'" role="status">
+      <p v-if="data && needsWords" :class="data.wordless ? 'note' : 'soft small'" role="status">
         {{ t(data.wordless ? 'wordless' : 'wordsLeave') }}
       </p>
       <LoadState v-if="!data" :problem="unread" @retry="load" />

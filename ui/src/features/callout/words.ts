@@ -23,8 +23,8 @@ export const t = dictionary({
   'reason.other': { zh: '其他紧急情况', en: 'Other emergency' },
   what: { zh: '什么事、到哪里（同事都能看到）', en: 'What and where (all colleagues can read it)' },
   wordsLeave: {
-    zh: '这句话会用短信发给队伍、志愿者和专家，请不要写群众的姓名。',
-    en: 'Teams, volunteers and experts get these words in their message, so name no citizen.',
+    zh: '这句话会用短信发给联系人、队伍、志愿者和专家，请不要写群众的姓名。',
+    en: 'Contacts, teams, volunteers and experts get these words in their message, so name no citizen.',
   },
   wordless: {
     zh: '“什么事、到哪里”发不到对方手机上（网关发不了全文，或事项限制知悉），请打电话说明。',
@@ -52,7 +52,7 @@ export const t = dictionary({
   replied: { zh: '{name}回复：', en: '{name} replied:' },
   repliedLate: { zh: '{name}在召集结束后回复：', en: '{name} replied after the end:' },
   seeReply: { zh: '有回复，请代填', en: 'Replied: enter the answer' },
-  strays: { zh: '其他号码发来的短信（近七天）', en: 'Texts from other numbers (last seven days)' },
+  strays: { zh: '对不上召集或任务的短信（近七天）', en: 'Texts that name no call-out or task (last seven days)' },
   lacking: { zh: '{units} 名单叫完了，人还不够，请打电话', en: '{units} Too few are coming, and nobody is left on the list. Telephone for more.' },
   people: { zh: '人员', en: 'People' },
   next: { zh: '接下来：{names}', en: 'Next: {names}' },

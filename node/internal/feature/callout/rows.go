@@ -10,6 +10,23 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/lib/seal"
 )
 
+// putLocal keeps a row without personal data in local.db.
+func (b *Callouts) putLocal(bucket localdb.Bucket, key []byte, value any, life time.Duration) error {
+	encoded, err := json.Marshal(value)
+	if err != nil {
+		return err
+	}
+	return b.app.KV.Put(bucket, key, encoded, time.Now().Add(life))
+}
+
+func (b *Callouts) getLocal(bucket localdb.Bucket, key []byte, into any) (found bool, err error) {
+	encoded, found, err := b.app.KV.Get(bucket, key)
+	if found {
+		err = json.Unmarshal(encoded, into)
+	}
+	return found, err
+}
+
 // putSealed keeps a row that holds a telephone number in local.db.
 func (b *Callouts) putSealed(bucket localdb.Bucket, key string, value any, life time.Duration) error {
 	plain, err := json.Marshal(value)
