@@ -568,7 +568,7 @@ func (f *folding) clockEvent(clock *Clock, kind ClockKind) ClockEvent {
 // the operation says, never after the step itself.
 func (f *folding) since(clock *Clock) int64 {
 	since, _ := Instant(f.r.Open[clock.Since])
-	if start, ok := f.op.Open[InStart].(int64); ok && since == 0 {
+	if start, ok := f.op.Open[InStart].(int64); ok && since == 0 && !IsUnitAnswer(f.op.Actor) { // The desk's time begins on arrival.
 		since = start
 	}
 	if since >= f.op.At {

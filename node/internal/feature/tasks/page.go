@@ -55,10 +55,12 @@ func (b *tasks) addTask(v *view.Viewer, f lookup.Found, out *api.Record) error {
 			b.addLine(v, out, fmt.Sprint("message/", i), line)
 		}
 	}
-	if t, runs := task.Of(f.Def, r); err == nil && runs && f.Sight >= domain.SightText && b.tells(v, r) {
+	t, runs := task.Of(f.Def, r)
+	if err == nil && runs && f.Sight >= domain.SightText && b.tells(v, r) {
 		out.Task, err = b.show(v, t, lines, out.Timeline)
 	}
-	if out.Task == nil || !out.Task.HasLink {
+	// A portal that gives out no links now may still have this one from earlier.
+	if out.Task == nil || !out.Task.HasLink && out.Task.NoLink == "" || !task.Answerable(v.Policy, t) {
 		out.Actions = slices.DeleteFunc(out.Actions, func(a api.Action) bool { return a.Step == policy.StepReplaceLink })
 	}
 	return err
