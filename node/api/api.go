@@ -1007,6 +1007,7 @@ type Alarm struct {
 	Task             string `json:"task,omitempty"`     // what it was to do,
 	Phone            string `json:"phone,omitempty"`    // and whom to call there
 	Underway         string `json:"underway,omitempty"` // as of a row
+	Recused          bool   `json:"recused,omitempty"`  // Its matter mentions the reader, whose shift does not let them acknowledge it.
 }
 
 // Call is who is called over an emergency that nobody has taken by then. Until

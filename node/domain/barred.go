@@ -19,13 +19,13 @@ func barredFrom(rules Rules, user envelope.RecordID, g Grant) []string {
 	return nil
 }
 
-// recuser is implemented by rules that can read whether a matter names somebody on the roster. The fold never asks it either.
+// recuser is implemented by rules that can read whether a matter mentions somebody on the roster. The fold never asks it either.
 type recuser interface {
-	Recuses(user envelope.RecordID, g Grant, def *Definition, r *Record) bool
+	Hides(user envelope.RecordID, g Grant, def *Definition, r *Record) bool
 }
 
 func barred(rules Rules, user envelope.RecordID, g Grant, def *Definition, r *Record) bool {
-	if by, ok := rules.(recuser); ok && by.Recuses(user, g, def, r) {
+	if by, ok := rules.(recuser); ok && by.Hides(user, g, def, r) {
 		return true
 	}
 	return slices.Contains(barredFrom(rules, user, g), r.Custodian)

@@ -50,7 +50,7 @@ func MentionsOf(box Box, p *policy.Policy, def *domain.Definition, r *domain.Rec
 // Mentions returns a test of whether a text names an account's person, office or role at a tenant.
 // An account that fails to load counts as mentioned, so that an error gives nobody access.
 func Mentions(box Box, p *policy.Policy, tenant, text string) func(account string) bool {
-	has := func(name string) bool { return name != "" && strings.Contains(text, name) }
+	has := func(word string) bool { return strings.Contains(text, word) }
 	return func(account string) bool {
 		id, err := envelope.ParseRecordID(account)
 		if err != nil || p.Accounts[id] == nil {
@@ -61,11 +61,22 @@ func Mentions(box Box, p *policy.Policy, tenant, text string) func(account strin
 			return true
 		}
 		name, err := textAt(box, r, "name")
-		return err != nil || has(name) || slices.ContainsFunc(p.Accounts[id].Grants, func(g domain.Grant) bool {
-			return p.TenantOf(g.Organisation) == tenant &&
-				(slices.ContainsFunc(roleWords[g.Role], has) || g.Organisation != tenant && has(p.Name(g.Organisation)))
-		})
+		return err != nil || slices.ContainsFunc(WordsFor(p, tenant, p.Accounts[id], name), has)
 	}
+}
+
+// WordsFor returns the words that mention somebody in a text of a tenant: their name, their offices and their posts.
+func WordsFor(p *policy.Policy, tenant string, acc *policy.Account, name string) []string {
+	words := []string{name}
+	for _, g := range acc.Grants {
+		if p.TenantOf(g.Organisation) != tenant {
+			continue
+		}
+		if words = append(words, roleWords[g.Role]...); g.Organisation != tenant {
+			words = append(words, p.Name(g.Organisation))
+		}
+	}
+	return slices.DeleteFunc(words, func(word string) bool { return word == "" })
 }
 
 // textAt returns a field as text. It is empty if the field is missing.

@@ -5,11 +5,12 @@ import (
 	"slices"
 	"strings"
 	"sync"
-	"unicode/utf8"
 
 	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/node/domain"
+	"github.com/fengqiao/fengqiao/node/internal/core/complaint"
 	"github.com/fengqiao/fengqiao/node/internal/core/ledger"
+	"github.com/fengqiao/fengqiao/node/internal/core/policy"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
 	"github.com/fengqiao/fengqiao/node/internal/lib/errs"
 	"github.com/fengqiao/fengqiao/node/internal/lib/seal"
@@ -18,12 +19,12 @@ import (
 // mostNamings bounds the answers that are remembered.
 const mostNamings = 100_000
 
-// naming asks whether one version of a matter holds a name.
+// naming asks whether one version of a matter holds one of the words for a person.
 type naming struct {
 	record   envelope.RecordID
 	last     envelope.OpID
 	appended int
-	name     string
+	words    string
 }
 
 // namings remembers the answers, so that a matter is decrypted once for each change, and not at each request.
@@ -48,13 +49,19 @@ func (n *namings) put(q naming, named bool) {
 	n.answers[q] = named
 }
 
-// namesPerson reports whether the report of a matter holds somebody's full name. A matter that fails to load does.
+// namesPerson reports whether the report of a matter, or of an alarm's matter, mentions somebody. One that fails to load does.
 func (b *Lookup) namesPerson(def *domain.Definition, r *domain.Record, user envelope.RecordID) bool {
-	name, known := b.PersonalName(user)
-	if !known || utf8.RuneCountInString(name) < 2 {
-		return !known
+	p := b.Ledger.Policy.Load()
+	if def.ID == records.KindAlarm {
+		return b.sourceNamesPerson(p, r, user)
 	}
-	if named, known := b.namings.get(naming{r.ID, r.LastA, len(r.Appended), name}); known {
+	name, known := b.PersonalName(user)
+	if !known || p.Accounts[user] == nil {
+		return true
+	}
+	words := complaint.WordsFor(p, r.Custodian, p.Accounts[user], name)
+	asked := strings.Join(words, "\x00")
+	if named, known := b.namings.get(naming{r.ID, r.LastA, len(r.Appended), asked}); known {
 		return named
 	}
 	r, err := b.Ledger.Record(r.ID) // The caller's record may be a preview, whose new texts cannot be opened.
@@ -69,9 +76,23 @@ func (b *Lookup) namesPerson(def *domain.Definition, r *domain.Record, user enve
 		b.Ledger.Log.Error("a matter cannot be checked for the name of somebody on the roster", "error", err)
 		return true
 	}
-	named := slices.ContainsFunc(texts, func(text string) bool { return strings.Contains(text, name) })
-	b.namings.put(naming{r.ID, r.LastA, len(r.Appended), name}, named)
+	said := strings.Join(texts, "\n")
+	named := slices.ContainsFunc(words, func(word string) bool { return strings.Contains(said, word) })
+	b.namings.put(naming{r.ID, r.LastA, len(r.Appended), asked}, named)
 	return named
+}
+
+func (b *Lookup) sourceNamesPerson(p *policy.Policy, alarm *domain.Record, user envelope.RecordID) bool {
+	id, err := envelope.ParseRecordID(alarm.Text("source"))
+	if err != nil {
+		return false // It is about no matter.
+	}
+	r, err := b.Ledger.Record(id)
+	if err != nil {
+		return !errors.Is(err, errs.ErrNotFound)
+	}
+	def, known := p.Definition(r.Definition)
+	return known && p.IsCasework(def.ID) && b.namesPerson(def, r, user)
 }
 
 // reportedTexts returns what was reported and added from outside. It leaves out who reported it and what was done about it.

@@ -202,12 +202,13 @@ func (b *Matters) AcknowledgeAlarms(ctx context.Context, c policy.Caller, until 
 	}
 	c.Key = "" // of the request, which has many steps
 	var drafts []*Draft
-	tenants := b.Ledger.Policy.Load().SeatsOf(b.Ledger.ID.Origin(), b.Ledger.Organisation())
+	p := b.Ledger.Policy.Load()
+	tenants := p.SeatsOf(b.Ledger.ID.Origin(), b.Ledger.Organisation())
 	for r, err := range b.Lookup.Alarms(tenants, "raised", 2, 3, LowestLevel) { // A relief is the leader's to take note of.
 		if err != nil {
 			return err
 		}
-		if r.CreatedAt > until {
+		if def, known := p.Definition(r.Definition); r.CreatedAt > until || known && p.Recused(c, def, r) {
 			continue
 		}
 		d, err := b.DraftStep(c, r.ID, "acknowledge", "", Input{})

@@ -103,7 +103,7 @@ type PolicyBase struct {
 	Attended func(envelope.RecordID) bool    // whether somebody has used this box lately
 	Newest   func() uint16                   // in force
 
-	// Names reports whether the report of a matter holds the full name of somebody.
+	// Names reports whether the report of a matter, or of an alarm's matter, mentions somebody's name, office or post.
 	Names func(def *domain.Definition, r *domain.Record, user envelope.RecordID) bool
 }
 

@@ -26,7 +26,9 @@ func (v *Viewer) Alarm(r *domain.Record) (api.Alarm, error) {
 	}
 	a := api.Alarm{ID: r.ID.String(), Level: r.Int("level"), Reason: records.AlarmReason(r), Title: title,
 		RaisedAt: records.LastRaised(r), State: r.State, Version: lookup.Version(r)}
-	if def, known := v.Policy.Definition(r.Definition); known && a.Reason != r.Text("reason") && r.Has("text") && !v.Caller.Away {
+	def, known := v.Policy.Definition(r.Definition)
+	a.Recused = known && v.Policy.Recused(v.Caller, def, r)
+	if known && a.Reason != r.Text("reason") && r.Has("text") && !v.Caller.Away {
 		detail, err := v.Plain(def, r, "text")
 		if err != nil {
 			return a, err
@@ -136,7 +138,7 @@ func (v *Viewer) nameReaders(a *api.Alarm, id envelope.RecordID) error {
 	case domain.Accuses(def, r):
 		readers := v.targets(domain.Named(def, r))
 		a.Matter = r.Number + v.Say(" 限制知悉，请提醒 "+readers, " Restricted. Remind "+readers)
-	case slices.ContainsFunc(v.Caller.Grants, func(g domain.Grant) bool { return v.Policy.Recuses(v.Caller.User, g, def, r) }):
+	case v.Policy.Recused(v.Caller, def, r):
 		a.Matter = r.Number + v.Say(" 限制知悉，请提醒带班领导", " Restricted. Remind the duty leader")
 	}
 	return nil

@@ -209,8 +209,10 @@ func beganAt(r *domain.Record) int64 {
 }
 
 // holdsUp: no shift ends over an alarm that nobody has. What the leader is to
-// take note of waits for the leader.
-func holdsUp(a api.Alarm) bool { return a.State == "raised" && a.Reason != records.ReasonRelieved }
+// take note of waits for the leader, and so does an alarm that the officer may not acknowledge.
+func holdsUp(a api.Alarm) bool {
+	return a.State == "raised" && a.Reason != records.ReasonRelieved && !a.Recused
+}
 
 // measured gives values that the box itself knows better than the person: what
 // a leaving shift really hands on, and who is on duty after somebody took over.

@@ -228,6 +228,60 @@ func TestAShiftGivesNothingOnAMatterThatNamesItsHolder(t *testing.T) {
 	}
 }
 
+func TestWhomAMatterMentionsCannotSilenceItsAlarm(t *testing.T) {
+	t.Parallel()
+	b := apptest.New(t)
+	shift := putOnRoster(b, "station", 0)
+	b.Take("station", shift, "go_on", matter.Input{})
+	cadre := b.People["station"]
+	alarmOf := func(r *domain.Record, who string) (api.Alarm, envelope.RecordID) {
+		t.Helper()
+		for _, a := range apptest.Call[api.AlarmList](b, who, "listAlarms", "", nil).Items {
+			if id, err := envelope.ParseRecordID(a.ID); err == nil && b.MustRecord(id).Text("source") == r.ID.String() {
+				return a, id
+			}
+		}
+		t.Fatalf("%s hears no alarm of %s", who, r.Number)
+		return api.Alarm{}, envelope.RecordID{}
+	}
+	register := func(title string) *domain.Record {
+		r := b.MustCreate("duty", records.KindEvent, "register", map[string]any{"title": title, "type": "01", "urgency": "emergency"})
+		b.RunUntilIdle()
+		return r
+	}
+	var last *domain.Record
+	for _, word := range []string{b.Lookup.StaffName(cadre.User), b.Ledger.Policy.Load().Name(cadre.Grants[0].Organisation), "所长"} {
+		last = register("低保被" + word + "压着，老人要跳楼")
+		if _, err := b.View(cadre, last.ID); !errors.Is(err, errs.ErrNotFound) {
+			t.Errorf("%s: the page: %v", word, err)
+		}
+		_, id := alarmOf(last, "station")
+		for step, in := range map[string]matter.Input{"acknowledge": {}, "clear": {Inputs: map[string]any{"reason": "handled"}}} {
+			if _, err := b.Step(t.Context(), cadre, id, step, "", in); !errors.Is(err, errs.ErrForbidden) {
+				t.Errorf("%s: %s: %v", word, step, err)
+			}
+		}
+		if a, _ := alarmOf(last, "station"); !a.Recused || a.State != "raised" || a.Call == nil || a.Call.ID != b.UserID("leader") {
+			t.Errorf("%s: the alarm is %+v", word, a)
+		}
+	}
+	other, id := alarmOf(register("桥头有人落水"), "station")
+	if b.Take("station", b.MustRecord(id), "acknowledge", matter.Input{}); other.Recused {
+		t.Error("the alarm of another matter is not offered")
+	}
+
+	// Acknowledging a flood leaves out a lesser alarm of such a matter, and what is left holds up no handover.
+	lesser := matter.Alarm{Reason: records.UrgencyEmergency, Level: 3, Record: last.ID, Round: 7}
+	fixture.Must(t, b.Matters.RaiseAlarm(t.Context(), lesser))
+	fixture.Must(t, b.Matters.AcknowledgeAlarms(t.Context(), cadre, b.Time.Millis()))
+	if state := b.MustRecord(lesser.ID()).State; state != "raised" {
+		t.Errorf("the lesser alarm is %s", state)
+	}
+	b.Take("station", b.MustRecord(shift.ID), "hand_over", matter.Input{Fields: map[string]any{"equipment_ok": true, "summary": "已告知领导",
+		"open_items": int64(0), "open_alarms": int64(0)}})
+	b.Take("leader", b.MustRecord(lesser.ID()), "acknowledge", matter.Input{})
+}
+
 func TestADemandForGiftsByAColleagueOrContactIsAnAccusation(t *testing.T) {
 	t.Parallel()
 	b := apptest.New(t)

@@ -38,7 +38,7 @@ const { data, problem, load } = useResource(
   () => api.get('/duty/shifts/{id}/handover', { path: { id: props.shift.id } }),
   [() => workbench.tick, () => props.shift.state],
 )
-const standing = computed(() => data.value?.alarms.filter((a) => a.state === 'raised' && a.reason !== 'relieved') ?? [])
+const standing = computed(() => data.value?.alarms.filter((a) => a.state === 'raised' && a.reason !== 'relieved' && !a.recused) ?? [])
 const mine = computed(() => !!props.shift.staff?.some((u) => u.id === session.session?.user.id))
 const mayRelieve = computed(
   () => !(mine.value && props.shift.staff!.length === 1) && !!reference.kind('shift')?.steps.some((s) => s.id === 'relieve'),

@@ -34,9 +34,11 @@ const define = defineStore('bell', () => {
   const calls = computed(() => alarms.value.filter((a) => a.call && a.call.id === session.session?.user.id && a.call.at <= serverNow.value))
   /** aside is a page that is no desk: it rings when its person is called. */
   const aside = ref(false)
-  const loud = computed(() => (aside.value ? calls.value : alarms.value.filter((a) => a.state === 'raised' && a.level <= 2 && mayTake(a))))
-  /** mayTake: that a colleague took over is for a leader to know. */
-  const mayTake = (a: Alarm) => session.runsDesk && (a.reason !== 'relieved' || session.has('leader'))
+  const loud = computed(() => (aside.value ? calls.value : alarms.value.filter((a) => a.state === 'raised' && a.level <= 2 && isMine(a))))
+  /** isMine: that a colleague took over is for a leader to know. */
+  const isMine = (a: Alarm) => session.runsDesk && (a.reason !== 'relieved' || session.has('leader'))
+  /** An alarm about a matter that mentions somebody on the roster rings for them too, until they have fetched somebody else. */
+  const mayTake = (a: Alarm) => isMine(a) && !a.recused
   /** The emergencies on the red bar. One that the person's unit has not signed for stays there after they have taken note. */
   const emergencies = computed(() => signals.value.filter((s) => s.why === 'emergency' && (s.unsigned || waiting.value.includes(s))))
   /** summoned are the call-outs that I have not answered. */
