@@ -19,7 +19,9 @@ type Audit struct {
 }
 
 type auditFromLedger interface {
-	// AuditUser writes an entry about what a user did.
+	// AuditCaller writes an entry about what a caller did, with the role that allowed it.
+	AuditCaller(c policy.Caller, entry audit.Entry) error
+	// AuditUser is AuditCaller for what needs no particular role.
 	AuditUser(user envelope.RecordID, entry audit.Entry) error
 	// AuditSystem writes an entry that names its actor itself.
 	AuditSystem(entry audit.Entry) error

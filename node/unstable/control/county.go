@@ -8,9 +8,9 @@ import (
 	"strings"
 	"time"
 
-	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/node/api"
 	"github.com/fengqiao/fengqiao/node/domain"
+	"github.com/fengqiao/fengqiao/node/internal/core/policy"
 	"github.com/fengqiao/fengqiao/node/internal/host/rollout"
 )
 
@@ -119,7 +119,7 @@ type Standing struct {
 // agree on needs its lines.
 func (t tools) county() map[string]func(*call) (any, error) {
 	done := func(action, object string, err error) (any, error) {
-		return struct{}{}, t.o.Box.Views.AuditCountyAction(envelope.RecordID{}, action, object, err)
+		return struct{}{}, t.o.Box.Views.AuditCountyAction(policy.Caller{}, action, object, err)
 	}
 	return map[string]func(*call) (any, error){
 		"county-create": with(t, func(c *call, o County, in Founding) (any, error) {
@@ -225,9 +225,9 @@ func (t tools) relayExport(c *call, w io.Writer) error {
 		return err
 	}
 	if in.Agreed {
-		return t.o.Box.Views.AuditCountyAction(envelope.RecordID{}, "relay_export_agreed", "", t.o.County.CarryBack(c.ctx, in.From, w))
+		return t.o.Box.Views.AuditCountyAction(policy.Caller{}, "relay_export_agreed", "", t.o.County.CarryBack(c.ctx, in.From, w))
 	}
-	return t.o.Box.Views.AuditCountyAction(envelope.RecordID{}, "relay_export", "", t.o.County.CarryOut(c.ctx, w))
+	return t.o.Box.Views.AuditCountyAction(policy.Caller{}, "relay_export", "", t.o.County.CarryOut(c.ctx, w))
 }
 
 var errNotRunning = &Problem{Text: domain.Text{ZH: "本机没有运行，请先启动服务", EN: "the box is not running, start it first"}}

@@ -5,8 +5,8 @@ import (
 	"errors"
 	"io/fs"
 
-	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/node/domain"
+	"github.com/fengqiao/fengqiao/node/internal/core/policy"
 	"github.com/fengqiao/fengqiao/node/unstable/identity"
 )
 
@@ -40,5 +40,5 @@ func (t tools) moveKey(c *call) (any, error) {
 			EN: "the box cannot read the new key, and keeps the old place: name a directory that its user may read (" + err.Error() + ")",
 		}}
 	}
-	return struct{}{}, t.o.Box.Views.AuditCountyAction(envelope.RecordID{}, action, cmp.Or(in.To.Kind, "inside"), err)
+	return struct{}{}, t.o.Box.Views.AuditCountyAction(policy.Caller{}, action, cmp.Or(in.To.Kind, "inside"), err)
 }

@@ -4,7 +4,7 @@ import (
 	"encoding/json"
 	"io"
 
-	"github.com/fengqiao/fengqiao/cluster/envelope"
+	"github.com/fengqiao/fengqiao/node/internal/core/policy"
 )
 
 // supportBundle writes the bundle of the box that a Standing names, or of this one.
@@ -17,7 +17,7 @@ func (t tools) supportBundle(c *call, w io.Writer) error {
 		return err
 	}
 	_, bundle, err := t.o.County.SupportBundle(c.ctx, in.Box)
-	if err := t.o.Box.Views.AuditCountyAction(envelope.RecordID{}, "support_bundle", in.Box, err); err != nil {
+	if err := t.o.Box.Views.AuditCountyAction(policy.Caller{}, "support_bundle", in.Box, err); err != nil {
 		return err
 	}
 	_, err = w.Write(bundle)

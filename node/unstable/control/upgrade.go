@@ -1,8 +1,8 @@
 package control
 
 import (
-	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/node/domain"
+	"github.com/fengqiao/fengqiao/node/internal/core/policy"
 	"github.com/fengqiao/fengqiao/node/internal/host/rollout"
 )
 
@@ -16,7 +16,7 @@ func (t tools) upgrading(action string, do func(*rollout.Agent, *call) (version 
 		agent := t.o.County.Upgrades()
 		if do != nil {
 			version, err := do(agent, c)
-			if err := t.o.Box.Views.AuditCountyAction(envelope.RecordID{}, action, version, err); err != nil {
+			if err := t.o.Box.Views.AuditCountyAction(policy.Caller{}, action, version, err); err != nil {
 				return nil, err
 			}
 		}

@@ -111,7 +111,7 @@ func (s *Setting) put(c *route.Call, in CountySwitch) (CountySetting, error) {
 		err = s.choose(c.Context, s.tenantOf(c), &choice{Follows: in.On})
 	}
 	if err == nil {
-		err = s.of.box.AuditUser(c.Caller.User, entry)
+		err = s.of.box.AuditCaller(c.Caller, entry)
 	}
 	if err != nil {
 		return now, err

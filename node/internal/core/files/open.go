@@ -202,7 +202,7 @@ func (b *Files) opened(
 	if err != nil {
 		return nil, err
 	}
-	if err := b.Ledger.AuditUser(c.User, audit.Entry{Action: action, ObjectKind: a.def.ID, Object: a.record.ID.String(),
+	if err := b.Ledger.AuditCaller(c, audit.Entry{Action: action, ObjectKind: a.def.ID, Object: a.record.ID.String(),
 		Result: "ok"}); err != nil {
 		return nil, errors.Join(err, body.Close())
 	}

@@ -6,12 +6,14 @@ import (
 	"errors"
 	"fmt"
 	"path/filepath"
+	"slices"
 	"time"
 
 	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/core/audit"
 	"github.com/fengqiao/fengqiao/node/internal/core/diskspace"
+	"github.com/fengqiao/fengqiao/node/internal/core/policy"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
 	"github.com/fengqiao/fengqiao/node/internal/core/store"
 	"github.com/fengqiao/fengqiao/node/internal/lib/seal"
@@ -206,26 +208,32 @@ func (b *Ledger) AuditSystem(e audit.Entry) error {
 	return diskspace.AsFull(err)
 }
 
-// AuditUser names who did it; without a user it was the technician at the
-// box's own terminal.
-func (b *Ledger) AuditUser(user envelope.RecordID, e audit.Entry) error {
-	return b.AuditSystem(b.withActor(user, e))
+// AuditCaller names who did it, and the role that allowed it. Without a user it was the technician at the box's own terminal.
+func (b *Ledger) AuditCaller(c policy.Caller, e audit.Entry) error {
+	return b.AuditSystem(b.withActor(c, e))
 }
 
-// AuditRead is AuditUser for openings and searches, whose pages do not wait for the disk.
-func (b *Ledger) AuditRead(user envelope.RecordID, e audit.Entry) error {
+// AuditUser is AuditCaller for what needs no particular role, such as signing in. It names the account's first.
+func (b *Ledger) AuditUser(user envelope.RecordID, e audit.Entry) error {
+	return b.AuditCaller(policy.Caller{Subject: domain.Subject{User: user}}, e)
+}
+
+// AuditRead is AuditCaller for openings and searches, whose pages do not wait for the disk.
+func (b *Ledger) AuditRead(c policy.Caller, e audit.Entry) error {
 	e.At, _ = b.Clock.Now()
 	defer b.StallTimer("audit").Stop()
-	return diskspace.AsFull(b.Storage.Audit.AppendUnsynced(b.withActor(user, e)))
+	return diskspace.AsFull(b.Storage.Audit.AppendUnsynced(b.withActor(c, e)))
 }
 
-func (b *Ledger) withActor(user envelope.RecordID, e audit.Entry) audit.Entry {
-	if user.IsZero() {
+func (b *Ledger) withActor(c policy.Caller, e audit.Entry) audit.Entry {
+	if c.User.IsZero() {
 		e.Role, e.Organisation, e.Address = domain.RoleTechnician, b.Organisation(), records.Terminal
 		return e
 	}
-	e.Actor = user.String()
-	if acc := b.Policy.Load().Accounts[user]; acc != nil && len(acc.Grants) > 0 {
+	e.Actor = c.User.String()
+	if at := slices.IndexFunc(c.Grants, func(g domain.Grant) bool { return slices.Contains(c.Allowed, g.Role) }); at >= 0 {
+		e.Role, e.Organisation = c.Grants[at].Role, c.Grants[at].Organisation
+	} else if acc := b.Policy.Load().Accounts[c.User]; acc != nil && len(acc.Grants) > 0 {
 		e.Role, e.Organisation = acc.Grants[0].Role, acc.Grants[0].Organisation
 	}
 	return e

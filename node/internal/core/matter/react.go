@@ -11,7 +11,7 @@ import (
 // react does what follows from committed steps. A failure here leaves them committed.
 func (b *Matters) react(ctx context.Context, w *write) (err error) {
 	if w.audit != nil {
-		if err := b.Ledger.AuditUser(w.Caller.User, *w.audit); err != nil {
+		if err := b.Ledger.AuditCaller(w.Caller, *w.audit); err != nil {
 			return err
 		}
 	}

@@ -181,6 +181,8 @@ type Caller struct {
 	Request string
 	// Denied are the tokens of the sentences of which the person said that they report no danger, or are no accusation.
 	Denied []string
+	// Allowed are the roles that have the right to what is asked. The audit names the caller's first among them.
+	Allowed []string
 }
 
 // Actor is the caller with one of their grants.

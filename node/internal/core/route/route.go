@@ -183,6 +183,7 @@ func (r *Route) MaxBody() int64 { return max(r.Limit, 1<<20) }
 func New[In, Out any](r Route, take func(*Call, In) (Out, error)) Route {
 	r.In, r.Out, r.Status = reflect.TypeFor[In](), reflect.TypeFor[Out](), cmp.Or(r.Status, http.StatusOK)
 	r.Take = func(c *Call, body func(any) error) (any, error) {
+		c.Caller.Allowed = r.Who
 		var in In
 		if r.In != reflect.TypeFor[None]() {
 			if err := body(&in); err != nil {

@@ -20,7 +20,7 @@ func (b *Views) Audited(paper string, r route.Route) route.Route {
 		if c.Session != nil {
 			entry.Address = c.Session.Address
 		}
-		return out, b.Ledger.AuditUser(c.Caller.User, entry)
+		return out, b.Ledger.AuditCaller(c.Caller, entry)
 	}
 	return r
 }

@@ -129,7 +129,7 @@ func (v *Viewer) enterOpening(f lookup.Found, newest int64) (newer bool, err err
 		if newest > 0 {
 			entry.Details = map[string]string{detailNewest: records.Itoa(newest)}
 		}
-		if err := b.Ledger.AuditRead(v.Caller.User, entry); err != nil {
+		if err := b.Ledger.AuditRead(v.Caller, entry); err != nil {
 			return false, err
 		}
 	}

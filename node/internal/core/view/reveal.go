@@ -49,8 +49,8 @@ func (b *Views) Reveal(c policy.Caller, id envelope.RecordID, path, reason, addr
 	if err := b.For(c).paceReveal(found, address); err != nil {
 		return api.Revealed{}, err
 	}
-	err = b.Ledger.AuditUser(
-		c.User,
+	err = b.Ledger.AuditCaller(
+		c,
 		audit.Entry{Action: "reveal", ObjectKind: def.ID, Object: id.String(), Reason: reason, Address: address, Result: "ok",
 			Details: map[string]string{"field": path}},
 	)
@@ -130,8 +130,8 @@ func (v *Viewer) noteAtOnce(f lookup.Found) error {
 	if _, noted, err := v.Box.Ledger.KV.Get(bucketAtOnce, key); noted || err != nil {
 		return err
 	}
-	err := v.Box.Ledger.AuditUser(
-		v.Caller.User,
+	err := v.Box.Ledger.AuditCaller(
+		v.Caller,
 		audit.Entry{Action: "reveal", ObjectKind: f.Def.ID, Object: f.Record.ID.String(), Reason: records.UrgencyEmergency, Result: "ok",
 			Details: map[string]string{"field": "place, phone"}},
 	)

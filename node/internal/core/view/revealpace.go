@@ -68,7 +68,7 @@ func (v *Viewer) paceReveal(f lookup.Found, address string) error {
 		return nil
 	}
 	if max(v.Now-person.reported, person.reported-v.Now) >= sameReveal.Milliseconds() {
-		if err := v.Box.Ledger.AuditUser(v.Caller.User, audit.Entry{Action: "reveal_slowed", Result: "refused", Address: address}); err != nil {
+		if err := v.Box.Ledger.AuditCaller(v.Caller, audit.Entry{Action: "reveal_slowed", Result: "refused", Address: address}); err != nil {
 			return err
 		}
 		person.reported = v.Now

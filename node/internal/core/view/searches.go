@@ -104,7 +104,7 @@ func (v *Viewer) noteSought(action, kind string, words []string) error {
 	if at, noted := recent.noted[search]; noted && !stale(at) {
 		return nil
 	}
-	err := v.Box.Ledger.AuditRead(v.Caller.User,
+	err := v.Box.Ledger.AuditRead(v.Caller,
 		audit.Entry{Action: action, ObjectKind: kind, Result: "ok", Details: map[string]string{audit.DetailTerms: search.terms}})
 	if errors.Is(err, errs.ErrFull) {
 		return nil

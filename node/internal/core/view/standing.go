@@ -7,7 +7,6 @@ import (
 	"strings"
 	"time"
 
-	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/core/audit"
 	"github.com/fengqiao/fengqiao/node/internal/core/countylink"
@@ -126,10 +125,10 @@ func (b *Views) CountyCheck() health.Check {
 
 // AuditCountyAction audits what was done about the county, an action of the table
 // audit_action: by the user, or by the technician at the terminal.
-func (b *Views) AuditCountyAction(user envelope.RecordID, action, object string, err error) error {
+func (b *Views) AuditCountyAction(c policy.Caller, action, object string, err error) error {
 	result := "ok"
 	if err != nil {
 		result = "refused"
 	}
-	return errors.Join(err, b.Ledger.AuditUser(user, audit.Entry{Action: action, Object: object, Result: result}))
+	return errors.Join(err, b.Ledger.AuditCaller(c, audit.Entry{Action: action, Object: object, Result: result}))
 }

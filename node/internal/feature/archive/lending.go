@@ -142,7 +142,7 @@ func (b *Archive) logged(c *route.Call, action string, id envelope.RecordID) (ou
 	}
 	file, _ := records.Origin(q.Record)
 	entry := audit.Entry{Action: action, ObjectKind: records.KindMediation, Object: file.String(), Result: "ok"}
-	if err := b.app.Audit.AuditUser(c.Caller.User, entry); err != nil {
+	if err := b.app.Audit.AuditCaller(c.Caller, entry); err != nil {
 		return out, err
 	}
 	return b.describe(b.app.Views.For(c.Caller), q)

@@ -109,8 +109,8 @@ func (b *Calendar) storeYear(ctx context.Context, c policy.Caller, y clock.Year)
 	if err != nil {
 		return err
 	}
-	return b.app.Audit.AuditUser(
-		c.User,
+	return b.app.Audit.AuditCaller(
+		c,
 		audit.Entry{Action: "import_calendar", ObjectKind: records.KindCalendar, Object: strconv.Itoa(y.Number()), Result: "ok"},
 	)
 }

@@ -258,6 +258,6 @@ func (b *Duty) NightSheet(ctx context.Context, w io.Writer, c policy.Caller, ask
 }
 
 func (b *Duty) noteNight(c policy.Caller, action string) error {
-	return b.app.Audit.AuditUser(c.User, audit.Entry{Action: action, ObjectKind: records.KindShift, Result: "ok",
+	return b.app.Audit.AuditCaller(c, audit.Entry{Action: action, ObjectKind: records.KindShift, Result: "ok",
 		Details: map[string]string{"paper": "timeline"}})
 }

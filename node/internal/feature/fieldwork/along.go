@@ -28,5 +28,5 @@ func (b Fieldwork) TakeAlong(c policy.Caller, id envelope.RecordID) (out api.Rec
 		}
 		out.Fields[fieldPlace], entry.Details = api.Value{V: place}, map[string]string{"field": fieldPlace}
 	}
-	return out, b.app.Audit.AuditUser(c.User, entry)
+	return out, b.app.Audit.AuditCaller(c, entry)
 }

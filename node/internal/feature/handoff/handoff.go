@@ -289,7 +289,7 @@ func (b *Handoffs) close(c *route.Call, id envelope.RecordID, in HandoffReceipt,
 			return Handoff{}, err
 		}
 		err = errors.Join(b.tell(c.Context, h, in, by, step),
-			b.app.Audit.AuditUser(by.User, audit.Entry{Action: "handoff_receipt", ObjectKind: kind,
+			b.app.Audit.AuditCaller(by, audit.Entry{Action: "handoff_receipt", ObjectKind: kind,
 				Object: matterOf(h).String(), Result: "ok", Address: c.Address(), Details: map[string]string{"outcome": in.Outcome}}))
 	}
 	out, failed := b.show(c, h)

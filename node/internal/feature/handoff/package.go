@@ -172,7 +172,7 @@ func (b *Handoffs) packed(c *route.Call, id envelope.RecordID, digest string, en
 		matter.Input{Fields: digests}); err != nil {
 		return err
 	}
-	return b.app.Audit.AuditUser(c.Caller.User, audit.Entry{Action: "handoff_package", ObjectKind: kind, Object: matterOf(h).String(),
+	return b.app.Audit.AuditCaller(c.Caller, audit.Entry{Action: "handoff_package", ObjectKind: kind, Object: matterOf(h).String(),
 		Result:  "ok",
 		Address: c.Address(), Details: map[string]string{"digest": digest, "encrypted": strconv.FormatBool(encrypted)}})
 }

@@ -72,8 +72,8 @@ func (b *MasterData) PutDefinition(ctx context.Context, c policy.Caller, in api.
 		return out, err
 	}
 	out.Adopted = true
-	return out, b.app.Audit.AuditUser(
-		c.User,
+	return out, b.app.Audit.AuditCaller(
+		c,
 		audit.Entry{
 			Action:     "adopt_definition",
 			ObjectKind: records.KindDefinition,

@@ -65,7 +65,7 @@ func (b *lists) exportList(c *route.Call, in ListExportInput) (route.File, error
 	if err != nil {
 		return route.File{}, err
 	}
-	return file, b.app.Audit.AuditUser(c.Caller.User, s.exportEntry(c, len(rows)))
+	return file, b.app.Audit.AuditCaller(c.Caller, s.exportEntry(c, len(rows)))
 }
 
 // exported returns the ids of the workbook's rows. Given ids without a query are the list itself, however many other matters there are.

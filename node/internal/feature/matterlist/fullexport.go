@@ -289,7 +289,7 @@ func (b *lists) changeExport(c *route.Call, q *exportRequest, action string) err
 	if c.Caller.User != q.AskedBy {
 		entry.ObjectKind, entry.Object = records.KindAccount, q.AskedBy.String()
 	}
-	if err := b.app.Audit.AuditUser(c.Caller.User, entry); err != nil {
+	if err := b.app.Audit.AuditCaller(c.Caller, entry); err != nil {
 		return err
 	}
 	defer b.announceExports()

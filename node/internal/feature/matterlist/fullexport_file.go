@@ -108,7 +108,7 @@ func (b *lists) exportFile(c *route.Call, id envelope.RecordID, _ route.None) (f
 	if file, err = v.view.Workbook(q.Title, note, slices.Concat(fullColumns, workColumns), rows); err != nil {
 		return route.File{}, err
 	}
-	return file, b.app.Audit.AuditUser(c.Caller.User, exportAudit(c, "export", q, len(rows), accusations))
+	return file, b.app.Audit.AuditCaller(c.Caller, exportAudit(c, "export", q, len(rows), accusations))
 }
 
 // fullRow fills fullColumns and workColumns. It is the ordinary row where a matter does not leave in full.

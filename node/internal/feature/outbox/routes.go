@@ -206,7 +206,7 @@ func (b *Outbox) file(c integration.Call, _ route.None) (route.File, error) {
 }
 
 func (b *Outbox) noted(c integration.Call, action, what string) error {
-	return b.app.Audit.AuditUser(c.Caller.User,
+	return b.app.Audit.AuditCaller(c.Caller,
 		audit.Entry{Action: action, ObjectKind: integration.KindSystem, Object: c.System.ID.String(), Result: "ok",
 			Address: c.Address(), Details: map[string]string{"what": what}})
 }

@@ -89,7 +89,7 @@ func (b *Papers) Dossier(ctx context.Context, c policy.Caller, id envelope.Recor
 	if err = errors.Join(err, d.reader.Close(), fonts.Close()); err != nil {
 		return out, err
 	}
-	return out, b.app.Audit.AuditUser(c.User, audit.Entry{Action: "print", ObjectKind: d.Def.ID, Object: id.String(), Result: "ok",
+	return out, b.app.Audit.AuditCaller(c, audit.Entry{Action: "print", ObjectKind: d.Def.ID, Object: id.String(), Result: "ok",
 		Details: map[string]string{"paper": "dossier"}})
 }
 

@@ -63,7 +63,7 @@ func (b *Papers) printout(c policy.Caller, id envelope.RecordID, paper string) (
 	}
 	details := map[string]string{"paper": paper, "masked": strconv.FormatBool(out.Masked)}
 	entry := audit.Entry{Action: "print", ObjectKind: def.ID, Object: id.String(), Result: "ok", Details: details}
-	return out, b.app.Audit.AuditUser(c.User, entry)
+	return out, b.app.Audit.AuditCaller(c, entry)
 }
 
 // fingerprint tells two prints of a record apart when it changed between.

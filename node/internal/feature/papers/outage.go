@@ -65,8 +65,8 @@ func (b *Papers) outage(ctx context.Context, c policy.Caller) (printing.Printout
 		sheet.Blocks = append(sheet.Blocks, blocks...)
 	}
 	out.Sheets = []printing.Form{sheet, v.blankForms(), v.blankForms()}
-	err := b.app.Audit.AuditUser(
-		c.User,
+	err := b.app.Audit.AuditCaller(
+		c,
 		audit.Entry{Action: "print", ObjectKind: records.KindShift, Result: "ok", Details: map[string]string{"paper": "outage"}},
 	)
 	if err == nil {

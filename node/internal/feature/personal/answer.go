@@ -63,7 +63,7 @@ func (s *service) answerPage(c *route.Call, id envelope.RecordID, _ route.None) 
 		return f, err
 	}
 	entry := audit.Entry{Action: "data_answer", ObjectKind: kindRequest, Object: id.String(), Result: "ok", Address: c.Address()}
-	return f, s.app.Audit.AuditUser(c.Caller.User, entry)
+	return f, s.app.Audit.AuditCaller(c.Caller, entry)
 }
 
 func paragraph(text string) printing.Block { return printing.Block{Kind: "text", Text: text} }

@@ -119,7 +119,7 @@ func (s *service) showReview(c *route.Call, id envelope.RecordID, _ route.None) 
 	}
 	for _, r := range read {
 		entry := audit.Entry{Action: actionReview, ObjectKind: r.Definition.ID, Object: r.ID.String(), Result: "ok", Address: c.Address()}
-		if err := s.app.Audit.AuditUser(c.Caller.User, entry); err != nil {
+		if err := s.app.Audit.AuditCaller(c.Caller, entry); err != nil {
 			return DataReview{}, err
 		}
 	}

@@ -193,7 +193,7 @@ func (b *Registers) switchDuty(c *route.Call, in DutySwitch) (out ShippedDuties,
 		err = b.dutiesOff.Delete(c.Context, tenant, in.Topic)
 	}
 	if err == nil {
-		err = b.app.Audit.AuditUser(c.Caller.User, audit.Entry{Action: action, Result: "ok", Details: map[string]string{"topic": in.Topic}})
+		err = b.app.Audit.AuditCaller(c.Caller, audit.Entry{Action: action, Result: "ok", Details: map[string]string{"topic": in.Topic}})
 	}
 	if err != nil {
 		return out, err

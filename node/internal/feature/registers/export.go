@@ -92,7 +92,7 @@ func (b *Registers) export(c *route.Call, in RegisterExportInput) (route.File, e
 	if c.Session != nil {
 		entry.Address = c.Session.Address
 	}
-	return file, b.app.Audit.AuditUser(c.Caller.User, entry)
+	return file, b.app.Audit.AuditCaller(c.Caller, entry)
 }
 
 func exportCell(f domain.Field, text string) sheet.Cell {

@@ -194,7 +194,7 @@ func (b *Registers) putForm(c *route.Call, in FormInput) (out FormResult, err er
 		return out, err
 	}
 	out.Adopted = true
-	return out, b.app.Audit.AuditUser(c.Caller.User, audit.Entry{Action: "adopt_definition", ObjectKind: records.KindDefinition, Object: w.id,
+	return out, b.app.Audit.AuditCaller(c.Caller, audit.Entry{Action: "adopt_definition", ObjectKind: records.KindDefinition, Object: w.id,
 		Result: "ok", Details: map[string]string{"version": fmt.Sprint(w.version)}})
 }
 

@@ -154,5 +154,5 @@ func (b *Registers) open(c *route.Call, in PictureInput) (out OpenedPicture, err
 	out.Link = link.String()
 	entry := audit.Entry{Action: "open_picture", ObjectKind: def.ID, Object: in.Entry, Reason: in.Reason,
 		Address: c.Session.Address, Result: "ok", Details: details}
-	return out, b.app.Audit.AuditUser(c.Caller.User, entry)
+	return out, b.app.Audit.AuditCaller(c.Caller, entry)
 }

@@ -60,7 +60,7 @@ func (f *service) paper(c *route.Call, _ route.None) (file route.File, err error
 	sheet := printing.Printout{Title: title, By: f.app.Directory.StaffName(c.Caller.User), At: records.ClockTime(v.Now), State: "现状以此时为准",
 		Sheets: []printing.Form{{Title: title, Organisation: v.Policy.Name(v.Policy.TenantOfCaller(c.Caller)), Across: true, Blocks: blocks}}}
 	entry := audit.Entry{Action: "print", Result: "ok", Address: c.Address(), Details: map[string]string{"paper": "appraisal"}}
-	if err := f.app.Audit.AuditUser(c.Caller.User, entry); err != nil {
+	if err := f.app.Audit.AuditCaller(c.Caller, entry); err != nil {
 		return file, err
 	}
 	file.Body, err = sheet.Page()

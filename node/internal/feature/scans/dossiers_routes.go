@@ -216,7 +216,7 @@ func (d *dossiers) picture(c *route.Call, _ route.None) (route.File, error) {
 	if err != nil {
 		return route.File{}, err
 	}
-	return route.File{Body: picture}, d.app.Audit.AuditUser(c.Caller.User,
+	return route.File{Body: picture}, d.app.Audit.AuditCaller(c.Caller,
 		audit.Entry{Action: "import_view", ObjectKind: records.KindMediation, Result: "ok", Details: map[string]string{"sha256": w.Hash}})
 }
 
@@ -240,5 +240,5 @@ func (d *dossiers) discard(c *route.Call, in DossierIDs) (route.None, error) {
 	}
 	entry := audit.Entry{Action: "import_discard", ObjectKind: records.KindMediation, Result: "ok",
 		Details: map[string]string{"rows": strconv.Itoa(len(rows))}}
-	return route.None{}, d.app.Audit.AuditUser(c.Caller.User, entry)
+	return route.None{}, d.app.Audit.AuditCaller(c.Caller, entry)
 }

@@ -102,7 +102,7 @@ func (d *dossiers) add(c *route.Call, body io.Reader) (_ DossiersAdded, err erro
 	if err := u.enter(tenant); err != nil {
 		return DossiersAdded{}, err
 	}
-	return u.answer, d.app.Audit.AuditUser(c.Caller.User, audit.Entry{Action: "import_upload", ObjectKind: records.KindMediation, Result: "ok",
+	return u.answer, d.app.Audit.AuditCaller(c.Caller, audit.Entry{Action: "import_upload", ObjectKind: records.KindMediation, Result: "ok",
 		Details: map[string]string{"rows": strconv.Itoa(u.answer.Added)}})
 }
 

@@ -76,7 +76,7 @@ func (s *service) handOverPerson(c *route.Call, in SuccessionInput) (Succession,
 			return out, err
 		}
 	}
-	err = s.app.Audit.AuditUser(c.Caller.User, audit.Entry{Action: "hand_over_work", ObjectKind: records.KindAccount, Object: in.From,
+	err = s.app.Audit.AuditCaller(c.Caller, audit.Entry{Action: "hand_over_work", ObjectKind: records.KindAccount, Object: in.From,
 		Result: "ok"})
 	if err == nil && !in.Back {
 		err = errors.Join(h.listShared(&out), h.warn(&out))

@@ -301,7 +301,7 @@ func (s *service) unitAccounts(p *policy.Policy, from string) (all []parcel, err
 			if _, err := s.app.Commands.Step(ctx, by, account.ID, "grant", lookup.Version(x.Record), in); err != nil {
 				return err
 			}
-			return s.app.Audit.AuditUser(by.User, audit.Entry{Action: "grant", ObjectKind: records.KindAccount, Object: account.ID.String(),
+			return s.app.Audit.AuditCaller(by, audit.Entry{Action: "grant", ObjectKind: records.KindAccount, Object: account.ID.String(),
 				Result: "ok"})
 		}
 		all = append(all, x)

@@ -267,7 +267,7 @@ func (b *Systems) step(c integration.Call, step, seen, action string, fields map
 
 func (b *Systems) noted(c *route.Call, id envelope.RecordID, action string) error {
 	b.integrations.Changed()
-	return b.app.Audit.AuditUser(c.Caller.User, audit.Entry{Action: action, ObjectKind: integration.KindSystem, Object: id.String(),
+	return b.app.Audit.AuditCaller(c.Caller, audit.Entry{Action: action, ObjectKind: integration.KindSystem, Object: id.String(),
 		Result:  "ok",
 		Address: c.Address()})
 }

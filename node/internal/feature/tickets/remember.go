@@ -108,6 +108,6 @@ func (b *Tickets) remember(ctx context.Context, c policy.Caller, s *integration.
 		return nil, err
 	}
 	b.integrations.Changed()
-	return s, b.app.Audit.AuditUser(c.User, audit.Entry{Action: "system_change", ObjectKind: integration.KindSystem, Object: s.ID.String(),
+	return s, b.app.Audit.AuditCaller(c, audit.Entry{Action: "system_change", ObjectKind: integration.KindSystem, Object: s.ID.String(),
 		Result: "ok"})
 }

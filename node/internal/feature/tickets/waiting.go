@@ -216,7 +216,7 @@ func (b *Tickets) drop(c integration.Call, _ route.None) (route.None, error) {
 	if err := b.app.KV.Delete(bucketWaiting, waitingKey(c.System, c.Param("table"))); err != nil {
 		return route.None{}, err
 	}
-	return route.None{}, b.app.Audit.AuditUser(c.Caller.User, audit.Entry{Action: "import", ObjectKind: kindTickets, Object: c.Param("table"),
+	return route.None{}, b.app.Audit.AuditCaller(c.Caller, audit.Entry{Action: "import", ObjectKind: kindTickets, Object: c.Param("table"),
 		Result: "ok", Details: map[string]string{"rows": "0"}})
 }
 

@@ -181,7 +181,7 @@ func (b *Wall) stillOf(c *route.Call, camera *domain.Record, none error) (route.
 }
 
 func (b *Wall) logLook(c *route.Call, camera envelope.RecordID, reason string, details map[string]string) error {
-	return b.app.Audit.AuditUser(c.Caller.User, audit.Entry{Action: "open_picture", ObjectKind: kindCamera, Object: camera.String(),
+	return b.app.Audit.AuditCaller(c.Caller, audit.Entry{Action: "open_picture", ObjectKind: kindCamera, Object: camera.String(),
 		Result: "ok",
 		Reason: reason, Address: c.Address(), Details: details})
 }

@@ -82,7 +82,7 @@ func (b *Wall) furnish(c policy.Caller, action, object string, change func(*Scre
 			entry.Details = map[string]string{"display": d.Name}
 		}
 	}
-	return errors.Join(b.tellWalls(), b.app.Audit.AuditUser(c.User, entry))
+	return errors.Join(b.tellWalls(), b.app.Audit.AuditCaller(c, entry))
 }
 
 func (s *Screens) clone() *Screens {

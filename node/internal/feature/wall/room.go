@@ -138,7 +138,7 @@ func (b *Wall) picture(c *route.Call, _ route.None) (out route.File, err error) 
 		return out, err
 	}
 	d, _ := b.displayOf(c.Display())
-	err = b.app.Audit.AuditUser(c.Caller.User, audit.Entry{Action: "open_file", ObjectKind: r.Definition.ID, Object: id.String(), Result: "ok",
+	err = b.app.Audit.AuditCaller(c.Caller, audit.Entry{Action: "open_file", ObjectKind: r.Definition.ID, Object: id.String(), Result: "ok",
 		Address: c.Address(), Details: map[string]string{"display": d.Name}})
 	if err != nil {
 		return out, err

@@ -151,5 +151,5 @@ func listenOn(address string) (string, error) {
 
 // audit records an administrative action with its outcome err, and returns the error to respond with.
 func (s *Server) audit(c *route.Call, action, object string, err error) error {
-	return s.box.Views.AuditCountyAction(c.Caller.User, action, object, err)
+	return s.box.Views.AuditCountyAction(c.Caller, action, object, err)
 }

@@ -22,6 +22,7 @@ func (c *call) permitted() error {
 	if !c.route.ForShift() {
 		c.caller = c.caller.OffShift()
 	}
+	c.caller.Allowed = c.route.Who
 	switch {
 	case !c.route.Allows(c.caller.Grants):
 		return errs.ErrForbidden

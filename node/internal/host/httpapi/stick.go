@@ -37,7 +37,7 @@ func getStick(c *call) error {
 		return err
 	}
 	defer func() { _ = errors.Join(f.Close(), os.Remove(f.Name())) }() // nobody else knows its name, and it is sealed
-	if err := c.server.box.Views.AuditCountyAction(c.caller.User, "relay_export", "", c.server.o.County.CarryOut(c.ctx(), f)); err != nil {
+	if err := c.server.box.Views.AuditCountyAction(c.caller, "relay_export", "", c.server.o.County.CarryOut(c.ctx(), f)); err != nil {
 		return err
 	}
 	size, err := f.Seek(0, io.SeekCurrent)
@@ -55,7 +55,7 @@ func getStick(c *call) error {
 
 func putStick(c *call) error {
 	got, err := c.server.o.County.BringIn(c.ctx(), http.MaxBytesReader(c.Writer, c.Request.Body, maxStick))
-	if err := c.server.box.Views.AuditCountyAction(c.caller.User, "relay_import", "", err); err != nil {
+	if err := c.server.box.Views.AuditCountyAction(c.caller, "relay_import", "", err); err != nil {
 		return err
 	}
 	c.JSON(http.StatusOK, got)

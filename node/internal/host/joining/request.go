@@ -11,7 +11,6 @@ import (
 	"time"
 
 	"github.com/fengqiao/fengqiao/cluster"
-	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/cluster/envelope/disk"
 	"github.com/fengqiao/fengqiao/node/api"
 	"github.com/fengqiao/fengqiao/node/domain"
@@ -193,7 +192,7 @@ func (j *Joiner) retryJoin(ctx context.Context) error {
 		return j.keepJoin(nil)
 	case j.tryJoin(ctx, request) == nil:
 		j.used = request.Token
-		return j.box.Views.AuditCountyAction(envelope.RecordID{}, "county_join", "", nil)
+		return j.box.Views.AuditCountyAction(policy.Caller{}, "county_join", "", nil)
 	}
 	own := j.box.Ledger.Organisation()
 	worksAlone := !j.box.Ledger.InCounty() && j.box.Lookup.NameOf(own) != own // A box that was founded to join has no name yet.

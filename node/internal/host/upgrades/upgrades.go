@@ -12,6 +12,7 @@ import (
 	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/node/api"
 	"github.com/fengqiao/fengqiao/node/internal/assembly"
+	"github.com/fengqiao/fengqiao/node/internal/core/policy"
 	"github.com/fengqiao/fengqiao/node/internal/host/membership"
 	"github.com/fengqiao/fengqiao/node/internal/host/rollout"
 )
@@ -63,7 +64,7 @@ func (s *statusOnly) WriteHeader(status int)      { s.status = status }
 func (s *statusOnly) Write(b []byte) (int, error) { return len(b), nil }
 
 func (b upgradedBox) Ordered(version string) error {
-	return b.Views.AuditCountyAction(envelope.RecordID{}, "upgrade_ordered", version, nil)
+	return b.Views.AuditCountyAction(policy.Caller{}, "upgrade_ordered", version, nil)
 }
 
 func (b upgradedBox) Linked() bool {

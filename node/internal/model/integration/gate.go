@@ -277,7 +277,7 @@ func (b *Service) resume(c *route.Call, _ route.None) (route.None, error) {
 	if err != nil || !isClosed {
 		return route.None{}, err
 	}
-	if err := b.app.Audit.AuditUser(c.Caller.User,
+	if err := b.app.Audit.AuditCaller(c.Caller,
 		audit.Entry{Action: "resume_sends", Object: tenant, Result: "ok", Address: c.Address()}); err != nil {
 		return route.None{}, err
 	}

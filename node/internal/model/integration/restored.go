@@ -86,5 +86,5 @@ func (b *Service) revokeRevived(ctx context.Context, by policy.Caller, name stri
 	if err := b.Revoke(ctx, s); err != nil {
 		return err
 	}
-	return b.app.Audit.AuditUser(by.User, audit.Entry{Action: "system_revoke", ObjectKind: KindSystem, Object: name, Result: "ok"})
+	return b.app.Audit.AuditCaller(by, audit.Entry{Action: "system_revoke", ObjectKind: KindSystem, Object: name, Result: "ok"})
 }

@@ -56,8 +56,13 @@ func (b *Lists) addJob(c policy.Caller, j *ImportJob) error {
 }
 
 func (b *Lists) auditUpload(c policy.Caller, j *ImportJob) error {
-	return b.Ledger.AuditUser(c.User, audit.Entry{Action: "import_upload", ObjectKind: j.list.id, Object: j.view.ID, Result: "ok",
-		Details: map[string]string{"sha256": j.hash}})
+	return b.auditImport(c, j.list, "import_upload", j.view.ID, map[string]string{"sha256": j.hash})
+}
+
+// auditImport names the role that may bring the list, since the routes admit those of all lists.
+func (b *Lists) auditImport(c policy.Caller, l *List, action, job string, details map[string]string) error {
+	c.Allowed = l.step.Roles
+	return b.Ledger.AuditCaller(c, audit.Entry{Action: action, ObjectKind: l.id, Object: job, Result: "ok", Details: details})
 }
 
 // newJob reads a table, or one sheet of a workbook, as a list. feed is nil unless a feature has chosen the source.

@@ -192,9 +192,11 @@ func (b *Lists) ReadDivisionList(
 	how DivisionReading,
 ) (api.DivisionCounts, error) {
 	def, _, _ := b.Ledger.Policy.Load().Kind(records.KindOrganisation)
-	if !slices.ContainsFunc(c.Grants, func(g domain.Grant) bool { return domain.MayCreate(def, g) }) {
+	by := slices.IndexFunc(c.Grants, func(g domain.Grant) bool { return domain.MayCreate(def, g) })
+	if by < 0 {
 		return api.DivisionCounts{}, errs.ErrForbidden
 	}
+	c.Allowed = []string{c.Grants[by].Role}
 	l, err := openDivisions(name, data)
 	if err != nil {
 		return api.DivisionCounts{}, err
@@ -218,7 +220,7 @@ func (b *Lists) ReadDivisionList(
 	sum := sha256.Sum256(data)
 	return counts, errors.Join(
 		err,
-		b.Ledger.AuditUser(c.User, audit.Entry{Action: "import_divisions", ObjectKind: records.KindOrganisation, Result: result,
+		b.Ledger.AuditCaller(c, audit.Entry{Action: "import_divisions", ObjectKind: records.KindOrganisation, Result: result,
 			Details: map[string]string{
 				"sha256":  hex.EncodeToString(sum[:]),
 				"new":     strconv.Itoa(counts.New),

@@ -10,7 +10,6 @@ import (
 	"github.com/fengqiao/fengqiao/node/api"
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/app"
-	"github.com/fengqiao/fengqiao/node/internal/core/audit"
 	"github.com/fengqiao/fengqiao/node/internal/core/policy"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
 	"github.com/fengqiao/fengqiao/node/internal/lib/errs"
@@ -142,8 +141,7 @@ func (b *Lists) runFeed(ctx context.Context, c policy.Caller, j *ImportJob) erro
 	j.mu.Lock()
 	j.view.Done, j.view.Notes = len(j.fed), said(c, result)
 	j.mu.Unlock()
-	return b.Ledger.AuditUser(c.User, audit.Entry{Action: "import", ObjectKind: j.view.Kind, Object: j.view.ID, Result: "ok",
-		Details: map[string]string{"rows": fmt.Sprint(len(j.fed)), "sha256": j.hash}})
+	return b.auditImport(c, j.list, "import", j.view.ID, map[string]string{"rows": fmt.Sprint(len(j.fed)), "sha256": j.hash})
 }
 
 var feedStopped = domain.Text{ZH: "导入中断，可能只收下了一部分。请重新导入这个文件，已收下的不会重复",

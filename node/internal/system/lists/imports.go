@@ -15,7 +15,6 @@ import (
 	"github.com/fengqiao/fengqiao/node/api"
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/app"
-	"github.com/fengqiao/fengqiao/node/internal/core/audit"
 	"github.com/fengqiao/fengqiao/node/internal/core/jobs"
 	"github.com/fengqiao/fengqiao/node/internal/core/lookup"
 	"github.com/fengqiao/fengqiao/node/internal/core/matter"
@@ -389,8 +388,7 @@ func (b *Lists) runImport(ctx context.Context, c policy.Caller, j *ImportJob) er
 	}
 	return errors.Join(
 		b.settleImport(ctx, j.Record),
-		b.Ledger.AuditUser(c.User, audit.Entry{Action: "import", ObjectKind: j.view.Kind, Object: j.view.ID, Result: "ok",
-			Details: map[string]string{"rows": fmt.Sprint(len(j.Rows)), "sha256": j.hash}}),
+		b.auditImport(c, j.list, "import", j.view.ID, map[string]string{"rows": fmt.Sprint(len(j.Rows)), "sha256": j.hash}),
 	)
 }
 
@@ -678,16 +676,11 @@ func (b *Lists) UndoImport(ctx context.Context, c policy.Caller, id string) (api
 	if out.Touched, err = v.Rows(touched); err != nil {
 		return out, err
 	}
-	return out, b.Ledger.AuditUser(
-		c.User,
-		audit.Entry{
-			Action:     "import_undo",
-			ObjectKind: out.Kind,
-			Object:     id,
-			Result:     "ok",
-			Details:    map[string]string{"kept": fmt.Sprint(kept)},
-		},
-	)
+	l, err := b.ListOf(v.Policy, out.Kind, nil)
+	if err != nil {
+		return out, err
+	}
+	return out, b.auditImport(c, l, "import_undo", id, map[string]string{"kept": fmt.Sprint(kept)})
 }
 
 // settleImport derives the rows of a job again, now that they count or no

@@ -139,10 +139,7 @@ func (b *People) CreateAccount(ctx context.Context, c policy.Caller, a policy.Ne
 	if kept, err := b.AccountSecret(r.ID); err != nil || kept != in.Fields[records.FieldPassword] { // the request stood already
 		return b.withPassword(ctx, r, password)
 	}
-	return r, password, b.Ledger.AuditUser(
-		c.User,
-		audit.Entry{Action: "create_account", ObjectKind: records.KindAccount, Object: r.ID.String(), Result: "ok"},
-	)
+	return r, password, b.auditAccount(c, "create_account", r.ID)
 }
 
 // createContact makes a record without a password. Its user name is only reserved, and can be changed with the login.
@@ -162,8 +159,7 @@ func (b *People) createContact(ctx context.Context, c policy.Caller, a policy.Ne
 	if err != nil {
 		return nil, err
 	}
-	return r, b.Ledger.AuditUser(c.User,
-		audit.Entry{Action: "add_contact", ObjectKind: records.KindAccount, Object: r.ID.String(), Result: "ok"})
+	return r, b.auditAccount(c, "add_contact", r.ID)
 }
 
 // withPassword gives an account a first password again: the one before was lost
@@ -224,7 +220,7 @@ func (b *People) replaceGrants(
 	}
 	return r, errors.Join(
 		b.Views.Sessions.EndOf(id, ""),
-		b.Ledger.AuditUser(c.User, audit.Entry{Action: "grant", ObjectKind: records.KindAccount, Object: id.String(), Result: "ok"}),
+		b.auditAccount(c, "grant", id),
 	)
 }
 
@@ -268,7 +264,7 @@ func (b *People) setActive(
 	}
 	return r, errors.Join(
 		b.Views.Sessions.EndOf(id, ""),
-		b.Ledger.AuditUser(c.User, audit.Entry{Action: step + "_account", ObjectKind: records.KindAccount, Object: id.String(), Result: "ok"}),
+		b.auditAccount(c, step+"_account", id),
 	)
 }
 
@@ -290,7 +286,7 @@ func (b *People) ResetPassword(ctx context.Context, c policy.Caller, id envelope
 	}
 	return password, errors.Join(
 		b.Views.Sessions.EndOf(id, ""),
-		b.Ledger.AuditUser(c.User, audit.Entry{Action: action, ObjectKind: records.KindAccount, Object: id.String(), Result: "ok"}),
+		b.auditAccount(c, action, id),
 	)
 }
 
@@ -306,7 +302,7 @@ func (b *People) Unlock(c policy.Caller, id envelope.RecordID) error {
 		}
 	}
 	return errors.Join(b.forgiveCodes(id),
-		b.Ledger.AuditUser(c.User, audit.Entry{Action: "unlock", ObjectKind: records.KindAccount, Object: id.String(), Result: "ok"}))
+		b.auditAccount(c, "unlock", id))
 }
 
 // endSessions signs a person out on every device.
@@ -317,7 +313,13 @@ func (b *People) endSessions(c policy.Caller, id envelope.RecordID) error {
 	if err := b.Views.Sessions.EndOf(id, ""); err != nil {
 		return err
 	}
-	return b.Ledger.AuditUser(c.User, audit.Entry{Action: "end_sessions", ObjectKind: records.KindAccount, Object: id.String(), Result: "ok"})
+	return b.auditAccount(c, "end_sessions", id)
+}
+
+// auditAccount notes what the security administrator did to an account.
+func (b *People) auditAccount(c policy.Caller, action string, id envelope.RecordID) error {
+	c.Allowed = managers.Who
+	return b.Ledger.AuditCaller(c, audit.Entry{Action: action, ObjectKind: records.KindAccount, Object: id.String(), Result: "ok"})
 }
 
 // visibleAccount finds an account that the caller manages.

@@ -99,7 +99,7 @@ func (b *People) amend(c *route.Call, id envelope.RecordID, in ColleagueDetails)
 		return api.Account{}, err
 	}
 	b.Lookup.Names.Delete(id) // The answer must not wait for the store's commit.
-	if err := b.Ledger.AuditUser(c.Caller.User, audit.Entry{Action: "amend_account", ObjectKind: records.KindAccount, Object: id.String(),
+	if err := b.Ledger.AuditCaller(c.Caller, audit.Entry{Action: "amend_account", ObjectKind: records.KindAccount, Object: id.String(),
 		Result: "ok", Details: map[string]string{"field": strings.Join(matter.SortedKeys(fields), ", ")}}); err != nil {
 		return api.Account{}, err
 	}

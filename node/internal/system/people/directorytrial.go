@@ -72,7 +72,7 @@ func (b *People) tryDirectory(c *route.Call, in DirectoryTrial) (out DirectoryVe
 	}
 	out.Account = b.standing(acc)
 	return out, errors.Join(err,
-		b.Ledger.AuditUser(c.Caller.User, audit.Entry{Action: "sign_in_trial", Result: result, Address: c.Address(), Details: details}))
+		b.Ledger.AuditCaller(c.Caller, audit.Entry{Action: "sign_in_trial", Result: result, Address: c.Address(), Details: details}))
 }
 
 func (d directory) verdict(entry, password string) (string, *directoryFault) {

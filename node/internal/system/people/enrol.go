@@ -266,8 +266,7 @@ func (b *People) ResetSecondFactor(ctx context.Context, c policy.Caller, id enve
 		return err
 	}
 	return errors.Join(b.forgiveCodes(id), b.Views.Sessions.EndOf(id, ""),
-		b.Ledger.AuditUser(c.User, audit.Entry{Action: "reset_second_factor", ObjectKind: records.KindAccount, Object: id.String(),
-			Result: "ok"}))
+		b.auditAccount(c, "reset_second_factor", id))
 }
 
 // revivedFactors names, for the review of a restore, those who still have the recovery codes of the backup.

@@ -8,6 +8,7 @@ import (
 
 	"github.com/fengqiao/fengqiao/node/api"
 	"github.com/fengqiao/fengqiao/node/domain"
+	"github.com/fengqiao/fengqiao/node/internal/core/audit"
 	"github.com/fengqiao/fengqiao/node/internal/core/policy"
 	"github.com/fengqiao/fengqiao/node/internal/lib/errs"
 	"github.com/fengqiao/fengqiao/node/internal/system/people"
@@ -70,6 +71,34 @@ func TestLeadersSeeWhatASoleAdministratorChanges(t *testing.T) {
 	}
 	if made := list().Items[4]; made.Roles != "值班员 · 枫桥镇" {
 		t.Errorf("the roles at the time read %q", made.Roles)
+	}
+}
+
+func TestTheAuditNamesTheRoleThatAllowedAnAction(t *testing.T) {
+	t.Parallel()
+	b := apptest.New(t)
+	sole := hireSoleAdmin(t, b)
+	b.People["sole"] = sole
+	before := b.Ledger.Storage.Audit.Head().Seq
+	_, _, err := b.CreateAccount(t.Context(), sole, fixture.Account("colleague", "新同事", domain.RoleDutyOfficer, b.Organisation()))
+	fixture.Must(t, err)
+	apptest.Call[any](b, "sole", "putSignInRules", "", apptest.Call[any](b, "sole", "getSignInRules", "", nil))
+	apptest.Call[any](b, "sole", "exportAudit", "", nil)
+	apptest.Call[any](b, "sole", "getOutageSheet", "", nil)
+	for _, list := range [][2]string{{"people", "姓名,角色,单位\n张伟,网格员,枫源村\n"}, {"event", fixture.OldEvents}} {
+		_, err := b.BeginImport(sole, list[0], "表.csv", []byte(list[1]))
+		fixture.Must(t, err)
+	}
+	var got []string
+	own := audit.Filter{After: before, Actor: sole.User.String()}
+	fixture.Must(t, b.Ledger.Storage.Audit.Each(t.Context(), own, func(e audit.Entry) error {
+		got = append(got, e.Action+" "+e.Role)
+		return nil
+	}))
+	want := []string{"create_account security_admin", "sign_in_rules security_admin", "export audit_admin", "print duty_officer",
+		"import_upload security_admin", "import_upload duty_officer"}
+	if !slices.Equal(got, want) {
+		t.Errorf("%q", got)
 	}
 }
 

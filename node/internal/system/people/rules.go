@@ -100,7 +100,7 @@ func (b *People) putRules(c *route.Call, in SignInRules) (SignInRules, error) {
 	if len(in.SecondFactor) > 0 {
 		details["factor_roles"] = strings.Join(in.SecondFactor, ",")
 	}
-	return in, b.Ledger.AuditUser(c.Caller.User, audit.Entry{Action: "sign_in_rules", Result: "ok", Details: details})
+	return in, b.Ledger.AuditCaller(c.Caller, audit.Entry{Action: "sign_in_rules", Result: "ok", Details: details})
 }
 
 func (b *People) keepRules(ctx context.Context, tenant string, rules SignInRules) error {

@@ -159,7 +159,7 @@ func (b *People) putWays(c *route.Call, in SignInWays) (SignInWays, error) {
 		return SignInWays{}, err
 	}
 	in.ClientSecret, in.ReaderPassword = "", ""
-	return in, b.Ledger.AuditUser(c.Caller.User, audit.Entry{Action: "sign_in_ways", Result: "ok", Address: c.Address(),
+	return in, b.Ledger.AuditCaller(c.Caller, audit.Entry{Action: "sign_in_ways", Result: "ok", Address: c.Address(),
 		Details: map[string]string{"issuer": in.Issuer, "directory": in.Directory}})
 }
 

@@ -134,7 +134,7 @@ func (b *Search) RebuildIndex(c policy.Caller) error {
 		return errs.ErrBehind
 	}
 	b.Finder.Rebuild()
-	return b.Ledger.AuditUser(c.User, audit.Entry{Action: "index_rebuild", Result: "ok"})
+	return b.Ledger.AuditCaller(c, audit.Entry{Action: "index_rebuild", Result: "ok"})
 }
 
 // IndexStatus says how current the index is.

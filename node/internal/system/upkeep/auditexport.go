@@ -74,7 +74,7 @@ func (b *Upkeep) exportAudit(c *route.Call, in AuditExport) (route.File, error) 
 	if err != nil {
 		return route.File{}, err
 	}
-	return file, b.Ledger.AuditUser(c.Caller.User, audit.Entry{Action: "export", Object: of, Result: "ok", Address: c.Address(),
+	return file, b.Ledger.AuditCaller(c.Caller, audit.Entry{Action: "export", Object: of, Result: "ok", Address: c.Address(),
 		Details: map[string]string{"paper": "audit", "rows": strconv.Itoa(len(rows))}})
 }
 

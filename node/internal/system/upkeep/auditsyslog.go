@@ -151,7 +151,7 @@ func (b *Upkeep) putSyslog(c *route.Call, in SyslogSetting) (out SyslogState, er
 		}
 		entry = audit.Entry{Action: "audit_syslog", Result: "ok", Address: c.Address(), Details: map[string]string{"server": in.Address}}
 	}
-	if err := b.Ledger.AuditUser(c.Caller.User, entry); err != nil {
+	if err := b.Ledger.AuditCaller(c.Caller, entry); err != nil {
 		return out, err
 	}
 	if err := b.Ledger.ID.SetExtra(map[string]string{keySyslog: string(stored)}); err != nil {

@@ -253,7 +253,7 @@ func (b *Upkeep) reviewWeek(c *route.Call, in WeekReview) (AuditWeek, error) {
 	if !shown.Over {
 		return shown, errs.Wrong("day", "week_runs", "这一周还没有结束", "This week is not over yet.")
 	}
-	err = b.Ledger.AuditUser(c.Caller.User, audit.Entry{Action: "audit_reviewed", Object: b.reviewedAs(in.Box), Result: "ok",
+	err = b.Ledger.AuditCaller(c.Caller, audit.Entry{Action: "audit_reviewed", Object: b.reviewedAs(in.Box), Result: "ok",
 		Address: c.Address(),
 		Details: map[string]string{"week": shown.First}})
 	if err != nil {

@@ -191,5 +191,5 @@ func (b *Upkeep) getCopy(c *route.Call, _ route.None) (route.Stream, error) {
 		return errors.Join(err, in.Close())
 	}
 	entry := audit.Entry{Action: "backup_copy", Object: id, Result: "ok", Address: c.Address()}
-	return route.Stream{Name: id, Write: write}, b.Ledger.AuditUser(c.Caller.User, entry)
+	return route.Stream{Name: id, Write: write}, b.Ledger.AuditCaller(c.Caller, entry)
 }

@@ -48,7 +48,7 @@ func (b *Upkeep) SetNightly(c policy.Caller, in api.NightlyInput) (api.Nightly, 
 	if err == nil {
 		b.Night.hurry.Store(true)
 		ledger.Signal(b.Night.wake)
-		err = b.Ledger.AuditUser(c.User, audit.Entry{Action: "backup_nightly", Result: "ok", Details: map[string]string{"directory": in.Dir}})
+		err = b.Ledger.AuditCaller(c, audit.Entry{Action: "backup_nightly", Result: "ok", Details: map[string]string{"directory": in.Dir}})
 	}
 	return b.Nightly(c.Lang), err
 }

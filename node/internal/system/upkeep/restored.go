@@ -148,7 +148,7 @@ func (b *Upkeep) AnswerRestore(ctx context.Context, by policy.Caller, address st
 	if len(revoked) > 0 {
 		entry.Details = map[string]string{"revoked": strings.Join(revoked, " ")}
 	}
-	if err := b.Ledger.AuditUser(by.User, entry); err != nil {
+	if err := b.Ledger.AuditCaller(by, entry); err != nil {
 		return err
 	}
 	return b.Views.Confirm(func(c *view.Confirmation) { c.Answered = true })
@@ -179,7 +179,7 @@ func (b *Upkeep) finishReview(c *route.Call, _ route.None) (route.None, error) {
 	}
 	entry := audit.Entry{Action: "restore_reviewed", Result: "ok", Address: c.Address()}
 	ended := b.Matters.EndAlarm(c.Context, b.Views.RestoredAlarm(r).ID(), matter.CauseHandled, "")
-	if err := errors.Join(ended, b.Ledger.AuditUser(c.Caller.User, entry)); err != nil {
+	if err := errors.Join(ended, b.Ledger.AuditCaller(c.Caller, entry)); err != nil {
 		return route.None{}, err
 	}
 	if err := b.Ledger.MarkReviewed(); err != nil {

@@ -51,7 +51,7 @@ func (b *Upkeep) SetClock(ctx context.Context, c policy.Caller, in api.ClockInpu
 	if err := b.chooseSource(ctx, in); err != nil {
 		return api.ClockState{}, err
 	}
-	return b.ClockState(c.Lang), b.Ledger.AuditUser(c.User, audit.Entry{Action: "set_time_source", Result: "ok", Details: b.sourceDetails(in)})
+	return b.ClockState(c.Lang), b.Ledger.AuditCaller(c, audit.Entry{Action: "set_time_source", Result: "ok", Details: b.sourceDetails(in)})
 }
 
 // sourceDetails are what the audit keeps of a choice; the browser's time is
