@@ -220,6 +220,18 @@ figures:
     of: dispute_success
     filed: true
     where: {absent: performed_on}
+  - id: confirmation_unknown
+    title: {zh: 司法确认情况不明, en: Confirmation unknown}
+    says: {zh: 导入的调解成功案件中没有司法确认日期的, en: Agreements that were imported without a date of confirmation by a court}
+    of: dispute_success
+    filed: true
+    where: {absent: confirmed_on}
+  - id: amount_unknown
+    title: {zh: 协议金额不明, en: Amount unknown}
+    says: {zh: 导入的调解成功案件中没有协议金额的, en: Agreements that were imported without an amount}
+    of: dispute_success
+    filed: true
+    where: {absent: agreed_amount}
   - id: mediation_success
     title: {zh: 调解成功率, en: Mediation success}
     says: {zh: 调解成功 ÷ 调解数, en: Agreed ÷ mediated}

@@ -9,8 +9,27 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/lib/clock"
 )
 
-// PerformanceUnknown counts the imported agreements of which nobody knows whether they were performed.
-const PerformanceUnknown = "performance_unknown"
+// Gap is a column of the table of disputes that an imported register may say nothing about.
+type Gap struct {
+	Column string
+	Figure string // counts the imported agreements without a value
+	zh, en string
+}
+
+// Gaps are shown as unknown instead of 0 while such an agreement falls into the period.
+var Gaps = []Gap{
+	{"amount", "amount_unknown", "%d 件导入的协议没有登记金额。", "No amount on record: %d imported."},
+	{"performed", "performance_unknown", "%d 件导入的协议履行情况不明。", "Performance unknown: %d imported."},
+	{"confirmed", "confirmation_unknown", "%d 件导入的协议没有登记是否经司法确认。", "Confirmation not on record: %d imported."},
+}
+
+// GapOf returns the gap of a figure, or nil.
+func GapOf(id string) *Gap {
+	if at := slices.IndexFunc(Gaps, func(g Gap) bool { return figure.OfColumn(g.Column) == id }); at >= 0 {
+		return &Gaps[at]
+	}
+	return nil
+}
 
 // Note says how many matters a total could not place, or leaves out although a reader would look for them. It is "" if there are none.
 func (r *Reader) Note(q Query, lang string) string {
@@ -23,6 +42,9 @@ func (r *Reader) Note(q Query, lang string) string {
 			notes = append(notes, health.Say(zh, en, n).In(lang))
 		}
 	}
+	if gap := GapOf(q.Figure); gap != nil {
+		say(gap.Figure, q.Period, gap.zh, gap.en)
+	}
 	today := clock.DayOf(r.AsOf)
 	switch q.Figure {
 	case "closed":
@@ -33,8 +55,6 @@ func (r *Reader) Note(q Query, lang string) string {
 		// Such a matter may belong to any period that began before its import.
 		say("imported_undated", figure.Period{From: q.From, To: today}, "另有 %d 件导入的事项没有日期，未计入。",
 			"Imported without any date, and not counted: %d.")
-	case figure.OfColumn("performed"):
-		say(PerformanceUnknown, q.Period, "%d 件导入的协议履行情况不明。", "Performance unknown: %d imported.")
 	case "on_time":
 		if q.Has(today) && q.From > 0 {
 			say("overdue", figure.Period{To: q.From - 1}, "另有 %d 件此前已超期。", "Overdue from earlier: %d.")
@@ -45,7 +65,7 @@ func (r *Reader) Note(q Query, lang string) string {
 
 // Text writes the sum of a query. It is a dash where a zero would only mean that nothing is known.
 func (r *Reader) Text(q Query, sum figure.Value) string {
-	if sum.N == 0 && q.Figure == figure.OfColumn("performed") && r.Note(q, "") != "" {
+	if sum.N == 0 && GapOf(q.Figure) != nil && r.Note(q, "") != "" {
 		return "—"
 	}
 	return r.Figure(q.Figure).Text(sum)

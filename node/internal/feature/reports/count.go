@@ -137,8 +137,10 @@ func (c counter) sums(by figure.By, row func(tally.Cell) string, group report.Gr
 			out.At(code).Of[column.Key] = v.N
 		}
 	}
-	for code, v := range of(tally.PerformanceUnknown, figure.PeriodOf(c.period)) {
-		out.At(code).Unknown = v.N
+	for _, gap := range tally.Gaps {
+		for code, v := range of(gap.Figure, figure.PeriodOf(c.period)) {
+			out.At(code).Unknown[gap.Column] = v.N
+		}
 	}
 	for _, open := range c.notDue {
 		out.At(group(open)).Of["overdue"]--
@@ -158,10 +160,10 @@ func (c counter) sums(by figure.By, row func(tally.Cell) string, group report.Gr
 
 // notes say which cases the columns could not place.
 func (c counter) notes() (lines []string) {
-	for _, column := range []string{"new", "performed"} {
-		q := tally.Query{Figure: figure.OfColumn(column), Kind: records.KindMediation, Period: figure.PeriodOf(c.period)}
+	for _, column := range report.Columns {
+		q := tally.Query{Figure: figure.OfColumn(column.Key), Kind: records.KindMediation, Period: figure.PeriodOf(c.period)}
 		if note := c.Note(q, "zh"); note != "" {
-			lines = append(lines, report.Title(column).ZH+"："+note)
+			lines = append(lines, column.Title.ZH+"："+note)
 		}
 	}
 	return lines

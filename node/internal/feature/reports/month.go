@@ -377,8 +377,9 @@ func (f *Frozen) Compare(signed *api.ReportTable, now report.Table) int {
 				is[i] = nil
 				continue
 			}
-			// A signed report may have per cent of few cases too, and a zero for performance that nobody knows.
-			if is[i] == nil && (report.Columns[i].Change || report.Columns[i].Key == "performed" && !something(was[i])) {
+			// A signed report may have per cent of few cases too, and a zero for what nobody knows.
+			column := &report.Columns[i]
+			if is[i] == nil && (column.Change || column.Counts() && !something(was[i])) {
 				is[i] = was[i]
 			}
 			if (was[i] == nil) != (is[i] == nil) || was[i] != nil && *was[i] != *is[i] {

@@ -38,6 +38,29 @@ func row(t *testing.T, table *api.ReportTable, code string) api.ReportRow {
 	return table.Rows[at]
 }
 
+func TestWhatARegisterDoesNotSayIsNoZero(t *testing.T) {
+	t.Parallel()
+	b := apptest.New(t)
+	b.ImportTwoRows(records.KindMediation, strings.NewReplacer(",协议金额", "", ",1200.50", "", "不成功,,", "不成功,").Replace(register()))
+	november, err := b.Report(b.People["duty"], "2025-11")
+	fixture.Must(t, err)
+	december, err := b.Report(b.People["duty"], "2025-12")
+	fixture.Must(t, err)
+	for _, column := range []string{"amount", "performed", "confirmed"} {
+		at := slices.IndexFunc(december.Columns, func(c api.ReportColumn) bool { return c.Key == column })
+		if n := december.Places.Total.Figures[at]; n != nil {
+			t.Errorf("%s is %d in the month of the agreement", column, *n)
+		}
+		if n := figure(t, november.Places.Total, column); n != 0 {
+			t.Errorf("%s is %d in a month without an agreement", column, n)
+		}
+	}
+	if !slices.Equal(december.Notes, []string{"协议金额（万元）：1 件导入的协议没有登记金额。", "已履行：1 件导入的协议履行情况不明。",
+		"司法确认：1 件导入的协议没有登记是否经司法确认。"}) {
+		t.Errorf("%q", december.Notes)
+	}
+}
+
 // TestRegisterCountsInItsMonth: a case counts when it was accepted, a failed one
 // too, under the ministry's types; its month is found, written and signed.
 func TestRegisterCountsInItsMonth(t *testing.T) {
@@ -67,9 +90,8 @@ func TestRegisterCountsInItsMonth(t *testing.T) {
 	if err != nil || figure(t, december.Places.Total, "success") != 1 || figure(t, december.Places.Total, "new") != 0 {
 		t.Errorf("%+v %v", december.Places.Total, err)
 	}
-	performed := slices.IndexFunc(december.Columns, func(c api.ReportColumn) bool { return c.Key == "performed" })
-	if n := december.Places.Total.Figures[performed]; n != nil || !slices.Equal(december.Notes, []string{"已履行：1 件导入的协议履行情况不明。"}) {
-		t.Errorf("the register does not say what was performed: %v, %q", n, december.Notes)
+	if figure(t, december.Places.Total, "amount") != 120050 || len(december.Notes) != 2 {
+		t.Errorf("the register has the amount: %q", december.Notes)
 	}
 	for range 2 { // sent again
 		if november, err = b.Features.Reports.BeginReport(ctx, duty, "2025-11"); err != nil || !november.MayWrite || november.MayBegin {

@@ -9,7 +9,7 @@ import (
 type Sums struct {
 	Of                map[string]int64 // by the key of a column that counts cases
 	Earlier, LastYear int64            // accepted in the month before, and a year before
-	Unknown           int64            // imported agreements that may or may not have been performed
+	Unknown           map[string]int64 // imported agreements that do not say what they add to a column, by its key
 }
 
 // Rows are the sums of a table, by code.
@@ -18,7 +18,7 @@ type Rows map[string]*Sums
 // At gives the sums of a code, to add to.
 func (r Rows) At(code string) *Sums {
 	if r[code] == nil {
-		r[code] = &Sums{Of: map[string]int64{}}
+		r[code] = &Sums{Of: map[string]int64{}, Unknown: map[string]int64{}}
 	}
 	return r[code]
 }
@@ -28,10 +28,12 @@ func (r Rows) Table(codes []string) Table {
 	for _, code := range codes {
 		r.At(code)
 	}
-	all := &Sums{Of: map[string]int64{}}
+	all := &Sums{Of: map[string]int64{}, Unknown: map[string]int64{}}
 	for _, row := range r {
 		all.Earlier, all.LastYear = all.Earlier+row.Earlier, all.LastYear+row.LastYear
-		all.Unknown += row.Unknown
+		for key, n := range row.Unknown {
+			all.Unknown[key] += n
+		}
 		for key, n := range row.Of {
 			all.Of[key] += n
 		}
@@ -48,7 +50,7 @@ func (s *Sums) figures(all *Sums) []Figure {
 	for i, column := range Columns {
 		if out[i] = Figure(s.Of[column.Key]); column.ratio != nil {
 			out[i] = column.ratio(s, all)
-		} else if column.Key == "performed" && out[i] == 0 && s.Unknown > 0 {
+		} else if out[i] == 0 && s.Unknown[column.Key] > 0 {
 			out[i] = None
 		}
 	}
