@@ -6858,6 +6858,7 @@ export interface components {
             raised_at: number;
             reason: string;
             record?: string;
+            recused?: boolean;
             state: string;
             task?: string;
             title: string;
