@@ -178,7 +178,7 @@ func (d *demoCounty) play(ctx context.Context) http.HandlerFunc {
 	return func(w http.ResponseWriter, r *http.Request) {
 		centre, home, neighbour := d.boxes[0], d.boxes[1], d.boxes[2]
 		county := tour.County{Centre: centre.URL, Home: home.URL, Neighbour: neighbour.URL, Wall: home.Wall, Password: demo.Password,
-			CutLine: neighbour.line.set, HomeIsCut: home.line.isCut, BringScans: d.bringScans}
+			CutLine: neighbour.line.set, HomeIsCut: home.line.isCut, BringScans: d.bringScans, HasPortal: d.url != ""}
 		sample, err := strconv.Atoi(cmp.Or(r.URL.Query().Get("sample"), "0"))
 		request := tour.Request{Moment: r.PathValue("moment"), Sample: sample, Lang: r.URL.Query().Get("lang")}
 		w.Header().Set("Content-Type", "application/x-ndjson")

@@ -67,12 +67,19 @@ export async function momentTests({ lines, county, fengqiao, context, test }) {
     await see('line', 'See the matter registered offline', (screen) => screen.getByRole('heading', { name: '大风刮倒的树' }).waitFor())
   })
 
-  await test('start page: a dispute ends in its printed agreement', async () => {
-    assert((await play('dispute')).includes('3,600 yuan'), 'the terms are not translated')
-    await see('dispute', 'See the agreement', async (screen) => {
-      await screen.getByRole('heading', { name: '人民调解协议书' }).waitFor()
-      await screen.getByText('赔偿骆秀娟修复费3600元').waitFor()
-    }, 'zh-CN')
+  await test('start page: a matter is answered through its link, and the visitor answers the next', async () => {
+    assert(/请枫源村办理[^]*\/task#[^]*The bins are emptied/.test(await play('link')), 'the message or the answer is missing')
+    await look(start, 'start-link')
+    await see('link', 'See the closed matter', async (screen) => {
+      await screen.locator('.timeline li', { hasText: '垃圾已清运' }).getByText('By link').waitFor()
+      await screen.locator('.head').getByText('Closed').first().waitFor()
+    })
+    await see('link', 'Answer the link yourself', async (screen) => {
+      await screen.getByLabel('Your name').fill('Visitor')
+      await screen.locator('button[value=received]').click()
+      await screen.getByRole('status').waitFor()
+    })
+    await see('link', 'Watch it at the desk', (screen) => screen.locator('.timeline').getByText('Visitor').waitFor())
   })
 
   await test('start page: a name is marked on its scan', async () => {

@@ -7,7 +7,7 @@ import { follow, why } from './server.js'
 /** @import { Report, Samples } from './server.js' */
 /** @typedef {typeof moments[number]} Moment */
 
-const moments = /** @type {const} */ (['call', 'line', 'scan', 'dispute', 'flood'])
+const moments = /** @type {const} */ (['call', 'link', 'line', 'scan', 'flood'])
 /** The last play of each moment. @type {Map<Moment, { running: boolean, reports: Report[] }>} */
 const plays = new Map()
 /** @type {{ ready: boolean, samples?: Samples }} */

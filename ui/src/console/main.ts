@@ -14,7 +14,7 @@ import { reportUnhandled } from '../shared/unhandled'
 import App from './App.vue'
 import { routes } from './routes'
 
-const staying = followDemoLink() // It changes the address, which the router reads next.
+const signedIn = followDemoLink() // It changes the address, which the router reads next.
 const router = createRouter({
   history: createWebHistory('/app'),
   routes,
@@ -45,4 +45,4 @@ router.onError((e, to) => {
 const app = createApp(App).use(pinia).use(router)
 app.config.errorHandler = reportUnhandled
 router.afterEach(() => { unheard.value = '' })
-void tracked('start', Promise.all([staying, languageReady])).then(([stays]) => stays && app.mount('#app'))
+void tracked('start', Promise.all([signedIn, languageReady])).then(() => app.mount('#app'))

@@ -8,7 +8,7 @@ test.each([[true, 1], [false, 0]])('a box whose demo flag is %s gets %i sign-ins
   vi.spyOn(api, 'get').mockResolvedValue({ demo })
   const post = vi.spyOn(api, 'post').mockResolvedValue({ user: { id: 'u' } })
   history.replaceState(null, '', '/app/decisions#demo=duty:word')
-  expect(await followDemoLink()).toBe(true)
+  await followDemoLink()
   expect(post.mock.calls).toEqual(Array(signIns).fill(['/session', { body: { username: 'duty', password: 'word' }, anonymous: true }]))
   expect(location.pathname + location.hash).toBe('/app/decisions')
 })

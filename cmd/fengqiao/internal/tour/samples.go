@@ -26,11 +26,9 @@ type sampleTexts struct {
 	Calls   []sampleCall
 	Queries []sampleQuery
 	Line    struct{ Shared, Apart sampleCall }
-	Dispute struct {
-		Title, Facts, Terms                   domain.Text
-		Claims, Meeting, Type, Village, Place string
-		Applicant, Respondent                 string
-		Yuan                                  int64
+	Link    struct {
+		Played, Left  sampleCall
+		Cadre, Result domain.Text
 	}
 	Names map[string]string
 }

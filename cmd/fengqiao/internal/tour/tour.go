@@ -19,6 +19,7 @@ type County struct {
 	Wall                    string // the path of the home township's wall
 	Password                string
 	CutLine                 func(cut bool) error // cuts or heals the neighbour's line
+	HasPortal               bool
 	HomeIsCut               func() bool
 	BringScans              func(context.Context) error // makes sure that the home township gets its scanned dossiers
 }
@@ -38,7 +39,7 @@ type Request struct {
 }
 
 // Tour keeps moments that would disturb one another from running at the same time.
-type Tour struct{ wall, line, scans, disputes sync.Mutex }
+type Tour struct{ wall, line, scans, links sync.Mutex }
 
 // patience limits a play. Reading the scans takes minutes on a busy machine.
 const patience = 10 * time.Minute
@@ -50,12 +51,12 @@ func (t *Tour) Play(ctx context.Context, county County, r Request, report func(R
 		turn    *sync.Mutex
 		samples int
 	}{
-		"call":    {(*play).call, &t.wall, len(samples.Calls)},
-		"line":    {(*play).line, &t.line, 1},
-		"scan":    {(*play).search, &t.scans, len(samples.Queries)},
-		"dispute": {(*play).dispute, &t.disputes, 1},
-		"flood":   {(*play).flood, &t.wall, 1},
-		"calm":    {(*play).calm, &t.wall, 1},
+		"call":  {(*play).call, &t.wall, len(samples.Calls)},
+		"line":  {(*play).line, &t.line, 1},
+		"scan":  {(*play).search, &t.scans, len(samples.Queries)},
+		"link":  {(*play).link, &t.links, 1},
+		"flood": {(*play).flood, &t.wall, 1},
+		"calm":  {(*play).calm, &t.wall, 1},
 	}[r.Moment]
 	if r.Sample < 0 || r.Sample >= moment.samples {
 		return false

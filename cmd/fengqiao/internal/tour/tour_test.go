@@ -21,7 +21,7 @@ func playOn(t *testing.T, moment, refused string) (reports []Report, cuts []bool
 		fmt.Fprint(w, `{"csrf": "token", "id": "matter", "stopped": "This build has no weights."}`)
 	}))
 	defer box.Close()
-	county := County{Centre: box.URL, Home: box.URL, Neighbour: box.URL, CutLine: func(cut bool) error {
+	county := County{Centre: box.URL, Home: box.URL, Neighbour: box.URL, HasPortal: true, CutLine: func(cut bool) error {
 		cuts = append(cuts, cut)
 		return nil
 	}}
@@ -34,7 +34,7 @@ func onlyFails(reports []Report, words string) bool {
 }
 
 func TestARefusedSignInIsAllThatIsReported(t *testing.T) {
-	for _, moment := range []string{"call", "line", "scan", "dispute", "flood", "calm"} {
+	for _, moment := range []string{"call", "line", "scan", "link", "flood", "calm"} {
 		if reports, _ := playOn(t, moment, "/session"); !onlyFails(reports, "Not allowed.") {
 			t.Errorf("%s: %+v", moment, reports)
 		}
