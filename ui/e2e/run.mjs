@@ -25,7 +25,7 @@ const allWalks = [
   'registers', 'admin', 'window', 'outside', 'door', 'traces', 'setup', 'examples', 'erase', 'exports', 'figures', 'report', 'film',
   'flood', 'newcounty', 'firsthour',
   'signin', 'inbox', 'menu', 'audit', 'list', 'conversation', 'dispatch', 'staff', 'tickets', 'manual',
-  'citizens', 'weather', 'conversion', 'settle', 'workers', 'knowledge', 'papers', 'personal', 'dossiers', 'watched',
+  'tasklink', 'citizens', 'weather', 'conversion', 'settle', 'workers', 'knowledge', 'papers', 'personal', 'dossiers', 'watched',
 ]
 // These work in real time and fail on a busy processor. They run only by name or in `make test-full`, one by one after the others.
 const soloWalks = ['film']

@@ -1,22 +1,24 @@
 <script setup lang="ts">
 // Shows the notice about the last step, over the page so that nothing moves. Ctrl+Z takes the step back.
 import { computed, onBeforeUnmount, onMounted, watch } from 'vue'
+import { later } from '../shared/later'
 import { serverNow } from '../shared/live'
 import { useSession } from '../shared/stores/session'
-import { dismissNotice, notice, undoLast } from './notice'
+import { dismissNotice, messageInView, notice, undoLast } from './notice'
 import { t } from './words'
 
+const TaskMessage = later(() => import('./message/TaskMessage.vue'))
 const props = defineProps<{ phone?: boolean }>()
 const session = useSession()
 const seconds = computed(() => Math.max(0, Math.ceil(((notice.value?.undo?.until ?? 0) - serverNow.value) / 1000)))
 const href = computed(() => `${props.phone ? '#' : '/app/'}r/${notice.value?.matter?.id}`)
 
-// A failure stays until it is closed, and a step for as long as it can be undone.
-const shownFor = 8000
+// A failure stays until it is closed, and a step for as long as it can be undone. A message leaves time to find its chat.
+const [shownFor, messageShownFor] = [8000, 120_000]
 let timer = 0
 watch([notice, () => seconds.value > 0], ([now, undoable]) => {
   clearTimeout(timer)
-  if (now && !now.failed && !undoable) timer = window.setTimeout(dismissNotice, shownFor)
+  if (now && !now.failed && !undoable) timer = window.setTimeout(dismissNotice, now.task ? messageShownFor : shownFor)
 }, { immediate: true })
 watch(() => session.session?.user.id, dismissNotice)
 
@@ -37,14 +39,18 @@ onBeforeUnmount(() => {
 
 <template>
   <div role="status" class="noprint">
-    <p v-if="notice && !session.signInNeeded" class="undo-notice" :class="{ failed: notice.failed, phone }">
+    <div v-if="notice && !session.signInNeeded" class="undo-notice" :class="{ failed: notice.failed, phone }">
       <span class="said"><span aria-hidden="true">{{ notice.failed ? '▲' : '✓' }}</span> {{ notice.text }}</span>
       <a v-if="notice.matter" :href="href">{{ notice.matter.name }}</a>
+      <TaskMessage
+        v-if="notice.task && notice.matter && notice.matter.id !== messageInView" :key="notice.matter.id" in-notice
+        :record="notice.matter.id" :task="notice.task"
+      />
       <button v-if="seconds" type="button" class="btn small" @click="undoLast">
         {{ t('undo.take') }} <kbd v-if="!phone">Ctrl+Z</kbd>
       </button>
       <button type="button" class="btn small link" :aria-label="t('common.close')" @click="dismissNotice">✕</button>
-    </p>
+    </div>
   </div>
 </template>
 

@@ -7,7 +7,7 @@ import { t } from './words'
 
 export function announceIntake(matter: Registered | RecordView, how: Ending, added?: Schemas['AddedCall']) {
   const record = matter as RecordView
-  if (how === 'dispatched') announceStep(record, t('registeredTo', { unit: record.holder_name }))
+  if (how === 'dispatched') announceStep(record, t('registeredTo', { unit: record.holder_name }), true)
   else if (added?.not_merged) announce(t('notJoined', { why: added.not_merged }), matter, true)
   // Only the box knows whether the holder was alerted.
   else if (how === 'joined') announce(added?.notes?.find((note) => note.id === 'called_again')?.text ?? t('joined'), matter)

@@ -11,10 +11,14 @@ export interface Notice {
   failed?: boolean
   /** The step that can be taken back, by the version that it made. */
   undo?: { title: string; until: number; version: string }
+  /** The message for the unit that the step has given work. */
+  task?: RecordView['task']
 }
 type Matter = Pick<RecordView, 'id' | 'number' | 'title' | 'heading'>
 
 export const notice = shallowRef<Notice>()
+/** The matter whose message the page shows, so that the notice need not offer it. */
+export const messageInView = shallowRef('')
 export const dismissNotice = () => { notice.value = undefined }
 const named = (m?: Matter) => m && { id: m.id, name: m.title || m.number || m.heading }
 
@@ -23,9 +27,10 @@ export function announce(text: string, matter?: Matter, failed = false) {
   notice.value = { text, matter: named(matter), failed }
 }
 
-/** Shows a step that the box has taken, with an undo if the box offers one. */
-export function announceStep(after: RecordView, text: string) {
-  notice.value = { text, matter: named(after), undo: after.undo && { ...after.undo, version: after.version } }
+/** Shows a step that the box has taken, with an undo if the box offers one. `givesWork` is true of a dispatch and a redo. */
+export function announceStep(after: RecordView, text: string, givesWork = false) {
+  const undo = after.undo && { ...after.undo, version: after.version }
+  notice.value = { text, matter: named(after), undo, task: givesWork ? after.task : undefined }
 }
 
 /** Says why a step failed. Without an answer from the box, nobody knows whether it was taken. */

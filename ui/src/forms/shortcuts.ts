@@ -18,5 +18,6 @@ type Finder = (record: RecordView, action: Action) => Shortcut | undefined
 
 const finders = Object.values(import.meta.glob<{ shortcut: Finder }>('../features/*/shortcut.slot.ts', { eager: true }))
 
+/** Where two features know the same part, the first decides. */
 export const shortcutOf = (record: RecordView, action: Action): Shortcut =>
-  finders.map(({ shortcut }) => shortcut(record, action)).find(Boolean) ?? {}
+  Object.assign({}, ...finders.map(({ shortcut }) => shortcut(record, action)).reverse())

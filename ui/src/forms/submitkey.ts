@@ -12,6 +12,11 @@ export function useAcceptKey(accept: () => unknown) {
   onKeys((e) => (e.altKey && !e.ctrlKey && e.code === 'KeyR' ? accept : undefined))
 }
 
+/** Alt+C copies the message for a unit. */
+export function useCopyKey(copy: () => unknown) {
+  onKeys((e) => (e.altKey && !e.ctrlKey && e.code === 'KeyC' ? copy : undefined))
+}
+
 /** Alt with one of three digits chooses one of three proposals: units from Alt+1 on, and types from Alt+4. */
 export function useNumberKeys(choose: (index: number) => unknown, first = 1) {
   onKeys((e) => {

@@ -55,8 +55,9 @@ export function useSteps(record: Readonly<Ref<RecordView | null | undefined>>, d
     return new Promise((settle) => { form.value = { action: asked, given: begun, settle } })
   }
   function taken(action: Action, after: RecordView, waits: boolean) {
+    const text = action.holder === 'to' ? t('sentTo', { unit: after.holder_name }) : t('taken', { what: action.title })
     if (waits) announce(t('waiting', { what: action.title }), after)
-    else announceStep(after, action.holder === 'to' ? t('sentTo', { unit: after.holder_name }) : t('taken', { what: action.title }))
+    else announceStep(after, text, ['to', 'sender'].includes(action.holder ?? ''))
     done(after)
     return after
   }

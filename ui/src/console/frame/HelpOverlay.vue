@@ -18,6 +18,7 @@ const keys: [string, Key][] = [
   ['Alt+1…3', 'help.units'],
   ['Alt+4…6', 'help.types'],
   ['Alt+R', 'help.accept'],
+  ['Alt+C', 'help.copy'],
   ['Enter', 'help.pick'],
   ['Esc', 'help.close'],
 ]
