@@ -583,7 +583,7 @@ type Record struct {
 	Papers    []PaperRef  `json:"papers,omitempty"`
 	Suspended bool        `json:"suspended,omitempty"`
 	Dispatch  *Dispatch   `json:"dispatch,omitempty"`  // of a matter that was sent out
-	Task      *UnitTask   `json:"task,omitempty"`      // for the desk, while a unit has the matter
+	UnitTask  *UnitTask   `json:"unit_task,omitempty"` // for the desk, while a unit has the matter
 	Unreached []Unreached `json:"unreached,omitempty"` // of an open one
 	Presence  []Present   `json:"presence,omitempty"`
 	Erasing   *Erasing    `json:"erasing,omitempty"`

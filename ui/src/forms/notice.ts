@@ -12,7 +12,7 @@ export interface Notice {
   /** The step that can be taken back, by the version that it made. */
   undo?: { title: string; until: number; version: string }
   /** The message for the unit that the step has given work. */
-  task?: RecordView['task']
+  task?: RecordView['unit_task']
 }
 type Matter = Pick<RecordView, 'id' | 'number' | 'title' | 'heading'>
 
@@ -30,7 +30,7 @@ export function announce(text: string, matter?: Matter, failed = false) {
 /** Shows a step that the box has taken, with an undo if the box offers one. `givesWork` is true of a dispatch and a redo. */
 export function announceStep(after: RecordView, text: string, givesWork = false) {
   const undo = after.undo && { ...after.undo, version: after.version }
-  notice.value = { text, matter: named(after), undo, task: givesWork ? after.task : undefined }
+  notice.value = { text, matter: named(after), undo, task: givesWork ? after.unit_task : undefined }
 }
 
 /** Says why a step failed. Without an answer from the box, nobody knows whether it was taken. */

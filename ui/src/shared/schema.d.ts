@@ -6808,7 +6808,7 @@ export interface components {
             state: string;
             state_title: string;
             suspended?: boolean;
-            task?: components["schemas"]["UnitTask"];
+            task?: string;
             timeline: components["schemas"]["TimelineEntry"][];
             title: string;
             tone: string;
@@ -6820,6 +6820,7 @@ export interface components {
             undo?: components["schemas"]["Undoable"];
             unit?: string;
             unit_name?: string;
+            unit_task?: components["schemas"]["UnitTask"];
             unreached?: components["schemas"]["Unreached"][];
             unread: boolean;
             urged?: number;
@@ -7486,7 +7487,7 @@ export interface components {
             state: string;
             state_title: string;
             suspended?: boolean;
-            task?: components["schemas"]["UnitTask"];
+            task?: string;
             timeline: components["schemas"]["TimelineEntry"][];
             title: string;
             tone: string;
@@ -7498,6 +7499,7 @@ export interface components {
             undo?: components["schemas"]["Undoable"];
             unit?: string;
             unit_name?: string;
+            unit_task?: components["schemas"]["UnitTask"];
             unreached?: components["schemas"]["Unreached"][];
             unread: boolean;
             urged?: number;
@@ -9646,7 +9648,7 @@ export interface components {
             state: string;
             state_title: string;
             suspended?: boolean;
-            task?: components["schemas"]["UnitTask"];
+            task?: string;
             timeline: components["schemas"]["TimelineEntry"][];
             title: string;
             tone: string;
@@ -9658,6 +9660,7 @@ export interface components {
             undo?: components["schemas"]["Undoable"];
             unit?: string;
             unit_name?: string;
+            unit_task?: components["schemas"]["UnitTask"];
             unreached?: components["schemas"]["Unreached"][];
             unread: boolean;
             urged?: number;

@@ -76,17 +76,17 @@ func (p *play) sendOut(duty *client, call sampleCall) (out sentOut, err error) {
 			return false, err
 		}
 		switch {
-		case out.Task == nil:
+		case out.UnitTask == nil:
 			return false, failure{ZH: "这件事已经不在村里手上。", EN: "The village no longer has this matter."}
-		case out.Task.NoLink != "":
-			return false, errors.New(out.Task.NoLink)
+		case out.UnitTask.NoLink != "":
+			return false, errors.New(out.UnitTask.NoLink)
 		}
-		return out.Task.HasLink, nil
+		return out.UnitTask.HasLink, nil
 	})
 	if err != nil {
 		return out, err
 	}
-	out.link = linkInMessage.FindString(out.Task.Message)
+	out.link = linkInMessage.FindString(out.UnitTask.Message)
 	err = p.wait("等链接生效。", "Waiting for the link to work.", func() (bool, error) {
 		page, err := p.submit(out.link, nil)
 		if found := roundInPage.FindSubmatch(page); found != nil {

@@ -37,8 +37,8 @@ func (w *texting) sendTask() (*domain.Record, string) {
 func (w *texting) expectShown(r *domain.Record, state string) {
 	w.T.Helper()
 	page, err := w.View(w.People["duty"], r.ID)
-	if err != nil || page.Task == nil || !strings.HasPrefix(page.Task.Texted, state) || state == "" && page.Task.Texted != "" {
-		w.T.Fatalf("the desk sees %+v, want %q: %v", page.Task, state, err)
+	if err != nil || page.UnitTask == nil || !strings.HasPrefix(page.UnitTask.Texted, state) || state == "" && page.UnitTask.Texted != "" {
+		w.T.Fatalf("the desk sees %+v, want %q: %v", page.UnitTask, state, err)
 	}
 }
 

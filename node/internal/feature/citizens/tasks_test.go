@@ -41,7 +41,7 @@ func (w *linkedTown) dispatch(fields map[string]any) *sentTask {
 // copied returns the task with the link that the desk would copy now.
 func (s *sentTask) copied() *sentTask {
 	s.T.Helper()
-	now := &sentTask{linkedTown: s.linkedTown, r: s.r, message: s.page("duty", s.r).Task.Message}
+	now := &sentTask{linkedTown: s.linkedTown, r: s.r, message: s.page("duty", s.r).UnitTask.Message}
 	_, now.token, _ = strings.Cut(now.message, s.url+"/task#")
 	now.form = now.shown()
 	return now
@@ -173,7 +173,7 @@ func TestALinkEndsWithItsTaskAndALateAnswerReachesTheDesk(t *testing.T) {
 		if s.awaitNote("已办好：" + name); s.now().State != before {
 			t.Errorf("%s: the late answer moved the matter to %s", name, s.now().State)
 		}
-		if s.page("duty", s.r).Task != nil {
+		if s.page("duty", s.r).UnitTask != nil {
 			s.expect(s.copied().form, "路灯")
 		}
 	}
@@ -185,7 +185,7 @@ func TestARestrictedMatterHasNoLink(t *testing.T) {
 	s := newLinkedTown(t).dispatch(nil)
 	s.take("amend", matter.Input{Fields: map[string]any{"restricted": "minor"}, Inputs: map[string]any{"reason": "supplement"}})
 	s.expect(s.shown(), "已失效", "路灯")
-	task := s.page("leader", s.r).Task
+	task := s.page("leader", s.r).UnitTask
 	if s.expect(task.Message, "致电值班室", "路灯", "http", s.r.Number); task.HasLink || task.NoLink == "" {
 		t.Errorf("%+v", task)
 	}
@@ -228,7 +228,7 @@ func TestALinkDoesNotSignForAnEmergency(t *testing.T) {
 	if r := s.now(); r.State != "dispatched" || !r.ClockRunning("sign") || !r.ClockRunning("feedback") || len(s.alarms("emergency")) != 1 {
 		t.Errorf("it is %s with the alarms %+v", r.State, s.alarms("emergency"))
 	}
-	if result := s.page("duty", s.r).Task.Result; result != "已经断电" {
+	if result := s.page("duty", s.r).UnitTask.Result; result != "已经断电" {
 		t.Errorf("the desk is offered the result %q", result)
 	}
 }

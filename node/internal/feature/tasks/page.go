@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/node/api"
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/core/lookup"
@@ -57,10 +58,10 @@ func (b *tasks) addTask(v *view.Viewer, f lookup.Found, out *api.Record) error {
 	}
 	t, runs := task.Of(f.Def, r)
 	if err == nil && runs && f.Sight >= domain.SightText && b.tells(v, r) {
-		out.Task, err = b.show(v, t, lines, out.Timeline)
+		out.UnitTask, err = b.show(v, t, lines, out.Timeline)
 	}
 	// A portal that gives out no links now may still have this one from earlier.
-	if out.Task == nil || !out.Task.HasLink && out.Task.NoLink == "" || !task.Answerable(v.Policy, t) {
+	if out.UnitTask == nil || !out.UnitTask.HasLink && out.UnitTask.NoLink == "" || !task.Answerable(v.Policy, t) {
 		out.Actions = slices.DeleteFunc(out.Actions, func(a api.Action) bool { return a.Step == policy.StepReplaceLink })
 	}
 	return err
@@ -83,6 +84,7 @@ func labelRemarks(v *view.Viewer, f lookup.Found, out *api.Record) {
 func (b *tasks) addLine(v *view.Viewer, out *api.Record, id string, line historyLine) {
 	entry := api.TimelineEntry{Op: id, Step: "task_copied", Effect: string(domain.Receipt), At: line.At, TargetName: v.Policy.Name(line.Unit),
 		Title: v.Say("已复制交办消息", "Message copied"), Actor: api.Actor{ID: line.By.String(), Name: v.Say("本机", "System")}}
+	entry.TimeQuality = int(envelope.TimeSet) // The line keeps no word on its clock, and 0 would say that it was dead.
 	if !line.By.IsZero() {
 		entry.Actor.Name = b.app.Directory.StaffName(line.By)
 	}

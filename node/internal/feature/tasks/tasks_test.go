@@ -36,10 +36,10 @@ func TestWithoutAPortalTheMessageHasNoLink(t *testing.T) {
 	b := apptest.New(t)
 	r := dispatch(b, "路灯不亮", fixture.Village)
 	shown := page(b, "duty", r)
-	lines := strings.Split(shown.Task.Message, "\n")
+	lines := strings.Split(shown.UnitTask.Message, "\n")
 	if len(lines) != 4 || lines[0] != "【枫桥镇】请枫源村办理" || lines[1] != r.Number+" 枫源村" || lines[2] != "路灯不亮" ||
-		!strings.HasPrefix(lines[3], "期限：") || shown.Task.HasLink || shown.Task.NoLink != "" || shown.Task.CopiedAt != 0 {
-		t.Errorf("%+v", shown.Task)
+		!strings.HasPrefix(lines[3], "期限：") || shown.UnitTask.HasLink || shown.UnitTask.NoLink != "" || shown.UnitTask.CopiedAt != 0 {
+		t.Errorf("%+v", shown.UnitTask)
 	}
 	if slices.ContainsFunc(shown.Actions, func(a api.Action) bool { return a.Step == "replace_link" }) {
 		t.Error("a link can be replaced")
@@ -48,10 +48,10 @@ func TestWithoutAPortalTheMessageHasNoLink(t *testing.T) {
 		shown = apptest.Call[api.Record](b, "duty", "noteTaskCopied", "id="+r.ID.String(), nil)
 	}
 	copies := slices.DeleteFunc(shown.Timeline, func(e api.TimelineEntry) bool { return e.Step != "task_copied" })
-	if len(copies) != 1 || copies[0].Title != "已复制交办消息" || shown.Task.CopiedAt == 0 || shown.Dispatch.ReadAt != 0 {
+	if len(copies) != 1 || copies[0].Title != "已复制交办消息" || shown.UnitTask.CopiedAt == 0 || shown.Dispatch.ReadAt != 0 {
 		t.Errorf("history %+v, dispatch %+v", copies, shown.Dispatch)
 	}
-	if page(b, "cadre", r).Task != nil {
+	if page(b, "cadre", r).UnitTask != nil {
 		t.Error("the village is given the desk's message")
 	}
 	if err := b.Matters.Undo(t.Context(), b.People["duty"], r.ID, shown.Version); err != nil {
@@ -69,11 +69,11 @@ func TestAReportFromOutsideLeavesOnlyInTheDesksWording(t *testing.T) {
 	}
 	b.Take("duty", r, "accept", matter.Input{})
 	b.Take("duty", b.MustRecord(r.ID), "dispatch", matter.Input{Inputs: map[string]any{"to": fixture.Village}})
-	if message := page(b, "duty", r).Task.Message; strings.Contains(message, "猪场") || strings.Contains(message, "12号") {
+	if message := page(b, "duty", r).UnitTask.Message; strings.Contains(message, "猪场") || strings.Contains(message, "12号") {
 		t.Errorf("without a wording: %s", message)
 	}
 	b.Take("duty", b.MustRecord(r.ID), "reword", matter.Input{Wording: "村东猪场有异味"})
-	if message := page(b, "duty", r).Task.Message; !strings.Contains(message, "村东猪场有异味") || strings.Contains(message, "我家") {
+	if message := page(b, "duty", r).UnitTask.Message; !strings.Contains(message, "村东猪场有异味") || strings.Contains(message, "我家") {
 		t.Errorf("with a wording: %s", message)
 	}
 }

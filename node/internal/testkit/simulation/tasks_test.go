@@ -24,7 +24,7 @@ type chatLink struct {
 var roundInput = regexp.MustCompile(`name="round" value="(\d+)"`)
 
 func mayPaste(p *person, pg *page) bool {
-	return pg.Task != nil && pg.Kind == records.KindEvent && !pg.Restricted && p.box.w.level >= domain.LevelUnitAnswers
+	return pg.UnitTask != nil && pg.Kind == records.KindEvent && !pg.Restricted && p.box.w.level >= domain.LevelUnitAnswers
 }
 
 // paste has the desk copy a task's message into a group. A portal that is served by USB files gives the message no link,
@@ -34,7 +34,7 @@ func (f *form) paste() bool {
 	if w.openPortal(); !f.post("/task/copied", nil) {
 		return false
 	}
-	w.judgeChat(f.m, f.page.Task.Message)
+	w.judgeChat(f.m, f.page.UnitTask.Message)
 	r := f.m.at(b)
 	def, _ := b.Ledger.Policy.Load().Definition(r.Definition)
 	t, _ := task.Of(def, r)

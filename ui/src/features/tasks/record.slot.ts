@@ -2,6 +2,6 @@ import TaskMessage from '../../forms/message/TaskMessage.vue'
 import type { RecordSlot } from '../../shared/slots/record'
 
 export const slots: RecordSlot[] = [{
-  at: 'top', order: 2, view: TaskMessage, when: ({ record }) => record.task,
-  props: ({ record }) => ({ record: record.id, task: record.task }),
+  at: 'top', order: 2, view: TaskMessage, when: ({ record }) => record.unit_task,
+  props: ({ record }) => ({ record: record.id, task: record.unit_task }),
 }]

@@ -10,7 +10,7 @@ import { useCopyKey } from '../submitkey'
 import MessageText from './MessageText.vue'
 import { t } from './words'
 
-const props = defineProps<{ record: string; task: NonNullable<RecordView['task']>; inNotice?: boolean }>()
+const props = defineProps<{ record: string; task: NonNullable<RecordView['unit_task']>; inNotice?: boolean }>()
 const emit = defineEmits<{ noted: [] }>()
 const text = useTemplateRef('text')
 useCopyKey(() => text.value?.copy())
