@@ -70,7 +70,7 @@ func (w *screening) recordNo(question string, d *matter.Draft) error {
 		return nil
 	}
 	entry := audit.Entry{Action: question, ObjectKind: d.Def.ID, Object: d.Record.String(), Result: "ok"}
-	return w.in.matters.Ledger.AuditUser(w.Sender.User, entry)
+	return w.in.matters.Ledger.AuditCaller(w.Sender, entry)
 }
 
 // act deals with a text that matched.

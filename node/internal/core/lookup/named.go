@@ -12,6 +12,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/core/ledger"
 	"github.com/fengqiao/fengqiao/node/internal/core/policy"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
+	"github.com/fengqiao/fengqiao/node/internal/lib/danger"
 	"github.com/fengqiao/fengqiao/node/internal/lib/errs"
 	"github.com/fengqiao/fengqiao/node/internal/lib/seal"
 )
@@ -60,6 +61,11 @@ func (b *Lookup) namesPerson(def *domain.Definition, r *domain.Record, user enve
 		return true
 	}
 	words := complaint.WordsFor(p, r.Custodian, p.Accounts[user], name)
+	for _, g := range p.Accounts[user].Grants { // The name of a village or a grid says where something happened.
+		if org := p.ByCode[g.Organisation]; org != nil && (org.Level == domain.LevelVillage || org.Level == domain.LevelGrid) {
+			words = slices.DeleteFunc(words, func(word string) bool { return word == org.Name })
+		}
+	}
 	asked := strings.Join(words, "\x00")
 	if named, known := b.namings.get(naming{r.ID, r.LastA, len(r.Appended), asked}); known {
 		return named
@@ -77,6 +83,9 @@ func (b *Lookup) namesPerson(def *domain.Definition, r *domain.Record, user enve
 		return true
 	}
 	said := strings.Join(texts, "\n")
+	if records.IsEmergency(r) || danger.In(said) { // "The police are on their way" must not keep a police officer from sending help.
+		words = slices.DeleteFunc(words, func(word string) bool { return word != name })
+	}
 	named := slices.ContainsFunc(words, func(word string) bool { return strings.Contains(said, word) })
 	b.namings.put(naming{r.ID, r.LastA, len(r.Appended), asked}, named)
 	return named

@@ -88,7 +88,7 @@ func (b *Callouts) putGateway(c *route.Call, in Gateway) (Gateway, error) {
 		return Gateway{}, err
 	}
 	b.troubles.Clear()
-	return in.shown(), b.app.Audit.AuditUser(c.Caller.User, audit.Entry{Action: "set_gateway", Result: "ok", Address: c.Address()})
+	return in.shown(), b.app.Audit.AuditCaller(c.Caller, audit.Entry{Action: "set_gateway", Result: "ok", Address: c.Address()})
 }
 
 // aboutGroupAlone lets a township save its own group and go on sending through the county's gateway.

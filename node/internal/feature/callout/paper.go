@@ -51,7 +51,7 @@ func (b *Callouts) paper(c *route.Call, id envelope.RecordID, _ route.None) (f r
 		At:     records.ClockTime(b.integrations.Now().UnixMilli()),
 		State:  map[bool]string{false: "已结束", true: "召集中"}[out.Running],
 		Sheets: []printing.Form{{Title: title, Organisation: b.app.Node.Policy().Name(r.Custodian), Draft: out.Running, Blocks: blocks}}}
-	if err := b.app.Audit.AuditUser(c.Caller.User,
+	if err := b.app.Audit.AuditCaller(c.Caller,
 		audit.Entry{Action: "print", ObjectKind: muster.Kind, Object: out.ID, Result: "ok"}); err != nil {
 		return f, err
 	}

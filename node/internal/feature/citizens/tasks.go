@@ -152,6 +152,9 @@ func (b *Citizens) taskPage(l taskLink) (portalPage, error) {
 
 // markTasks notes that the pages of a matter have changed. It needs b.mu.
 func (b *Citizens) markTasks(r *domain.Record) (some bool) {
+	if len(b.lines) == 0 {
+		return false
+	}
 	for _, tenant := range taskTenants(b.app.Node.Policy(), r) {
 		if l := b.lines[tenant]; l != nil {
 			l.tasks[r.ID], some = struct{}{}, true

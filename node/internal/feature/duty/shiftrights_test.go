@@ -249,23 +249,23 @@ func TestWhomAMatterMentionsCannotSilenceItsAlarm(t *testing.T) {
 		b.RunUntilIdle()
 		return r
 	}
-	var last *domain.Record
-	for _, word := range []string{b.Lookup.StaffName(cadre.User), b.Ledger.Policy.Load().Name(cadre.Grants[0].Organisation), "所长"} {
-		last = register("低保被" + word + "压着，老人要跳楼")
-		if _, err := b.View(cadre, last.ID); !errors.Is(err, errs.ErrNotFound) {
+	for _, word := range []string{b.Ledger.Policy.Load().Name(cadre.Grants[0].Organisation), "所长"} {
+		r := b.MustCreate("duty", records.KindEvent, "register", map[string]any{"title": "低保被" + word + "压着", "type": "01"})
+		if _, err := b.View(cadre, r.ID); !errors.Is(err, errs.ErrNotFound) {
 			t.Errorf("%s: the page: %v", word, err)
 		}
-		_, id := alarmOf(last, "station")
-		for step, in := range map[string]matter.Input{"acknowledge": {}, "clear": {Inputs: map[string]any{"reason": "handled"}}} {
-			if _, err := b.Step(t.Context(), cadre, id, step, "", in); !errors.Is(err, errs.ErrForbidden) {
-				t.Errorf("%s: %s: %v", word, step, err)
-			}
-		}
-		if a, _ := alarmOf(last, "station"); !a.Recused || a.State != "raised" || a.Call == nil || a.Call.ID != b.UserID("leader") {
-			t.Errorf("%s: the alarm is %+v", word, a)
+	}
+	last := register("低保被" + b.Lookup.StaffName(cadre.User) + "压着，老人要跳楼")
+	a, id := alarmOf(last, "station")
+	for step, in := range map[string]matter.Input{"acknowledge": {}, "clear": {Inputs: map[string]any{"reason": "handled"}}} {
+		if _, err := b.Step(t.Context(), cadre, id, step, "", in); !errors.Is(err, errs.ErrForbidden) {
+			t.Errorf("%s: %v", step, err)
 		}
 	}
-	other, id := alarmOf(register("桥头有人落水"), "station")
+	if !a.Recused || a.State != "raised" || a.Call == nil || a.Call.ID != b.UserID("leader") {
+		t.Errorf("the alarm is %+v", a)
+	}
+	other, id := alarmOf(register("桥头有人落水，民警已在路上"), "station")
 	if b.Take("station", b.MustRecord(id), "acknowledge", matter.Input{}); other.Recused {
 		t.Error("the alarm of another matter is not offered")
 	}
@@ -280,6 +280,18 @@ func TestWhomAMatterMentionsCannotSilenceItsAlarm(t *testing.T) {
 	b.Take("station", b.MustRecord(shift.ID), "hand_over", matter.Input{Fields: map[string]any{"equipment_ok": true, "summary": "已告知领导",
 		"open_items": int64(0), "open_alarms": int64(0)}})
 	b.Take("leader", b.MustRecord(lesser.ID()), "acknowledge", matter.Input{})
+}
+
+func TestAVillageCadreOnShiftSeesWhatHappensInTheirVillage(t *testing.T) {
+	t.Parallel()
+	b := apptest.New(t)
+	b.Take("cadre", putOnRoster(b, "cadre", 0), "go_on", matter.Input{})
+	for title, seen := range map[string]bool{"枫源村的路灯不亮": true, "村干部一直不来修路灯": false} {
+		r := b.MustCreate("duty", records.KindEvent, "register", map[string]any{"title": title, "type": "01"})
+		if _, err := b.View(b.People["cadre"], r.ID); seen != (err == nil) {
+			t.Errorf("%s: %v", title, err)
+		}
+	}
 }
 
 func TestADemandForGiftsByAColleagueOrContactIsAnAccusation(t *testing.T) {
