@@ -26,7 +26,7 @@ func (p *play) link() error {
 	}
 	p.say("值班员把“%s”交给%s，得到一段可以粘贴到微信群的消息：\n%s",
 		"The duty officer dispatches %s to %s, and gets this message to paste into its chat group:\n%s",
-		glossed(sample.Played.Title), named(first.Task.Unit), first.Task.Message)
+		glossed(sample.Played.Title), named(first.UnitTask.Unit), first.UnitTask.Message)
 	if err := p.answer(duty, first, "received", "", "in_progress"); err != nil {
 		return err
 	}
