@@ -141,7 +141,7 @@ func takeStep(ctx context.Context, a *app.App, t Task, in Answer) (err error) {
 	return err
 }
 
-// tellDesk keeps an answer as a note that names the step which it stands for, and rings.
+// tellDesk keeps an answer as a note that names its round and the step which it stands for, and rings.
 func tellDesk(ctx context.Context, a *app.App, r *domain.Record, in Answer, noted bool) error {
 	caller := in.Caller(PartNote)
 	if !noted {
@@ -149,7 +149,7 @@ func tellDesk(ctx context.Context, a *app.App, r *domain.Record, in Answer, note
 		if input.Note = in.Words(); in.Act != Unclear {
 			input.Inputs["step"] = steps[in.Act]
 		}
-		if _, err := a.Commands.StepWith(ctx, caller, r.ID, records.StepNote, "", input, nil); err != nil {
+		if _, err := a.Commands.StepWith(ctx, caller, r.ID, records.StepNote, "", input, map[string]any{domain.InRound: in.Round}); err != nil {
 			return err
 		}
 	}

@@ -140,6 +140,9 @@ func (t Task) Answers(p *policy.Policy) (all []domain.Entry) {
 	steps = steps[slices.IndexFunc(steps, func(e domain.Entry) bool { return e.Op == t.Work.Op })+1:]
 	for _, e := range slices.Concat(steps, t.Record.Appended) {
 		own := domain.Within(p, e.Actor.Organisation, t.Unit) && (e.Effect == domain.Move || e.Effect == domain.Note)
+		if domain.IsUnitAnswer(e.Actor) && e.Effect == domain.Note && e.Inputs["round"] != t.Work.At { // It came by an old link or code.
+			continue
+		}
 		if e.At >= t.Work.At && (own || records.ActedFor(t.Def, t.Record, e) == t.Unit) {
 			all = append(all, e)
 		}
