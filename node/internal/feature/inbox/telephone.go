@@ -1,11 +1,14 @@
 package inbox
 
 import (
+	"cmp"
+
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/core/lookup"
 	"github.com/fengqiao/fengqiao/node/internal/core/policy"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
 	"github.com/fengqiao/fengqiao/node/internal/core/view"
+	"github.com/fengqiao/fengqiao/node/internal/model/task"
 )
 
 // byTelephone reports whether the reader's desk must record what the holder of a matter does, and whether the holder has been told.
@@ -19,7 +22,7 @@ func (m *reader) byTelephone(r *domain.Record) (works, told bool) {
 		return false, false
 	}
 	called := policy.Telephoned(m.view.Policy, def, r)
-	return called.Used || m.strays.staff.ByTelephone(m.view.Policy, r.Holder), called.Told
+	return called.Used || m.strays.staff.ByTelephone(m.view.Policy, r.Holder), called.Told || called.Answered
 }
 
 // forUnit returns the button of the first of some steps that the reader may take for the holder.
@@ -49,6 +52,11 @@ func (m *reader) telephoneRow(f lookup.Found) view.InboxRow {
 	row := view.InboxRow{Group: view.GroupHandle, Progress: m.view.Say("需电话联系", "Telephone the unit"), Action: m.open("继续办理", "Continue")}
 	if told {
 		row.Progress = m.view.Say("等单位回话", "Awaiting its call")
+	}
+	row.Fill = func(row *view.InboxRow) error {
+		progress, err := task.Standing.Of(m.app)(m.view, f)
+		row.Progress = cmp.Or(progress, row.Progress)
+		return err
 	}
 	if action, offered := m.forUnit(f, "resolve"); offered {
 		row.Action = action

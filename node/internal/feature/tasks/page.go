@@ -59,12 +59,50 @@ func (b *tasks) addTask(v *view.Viewer, f lookup.Found, out *api.Record) error {
 	t, runs := task.Of(f.Def, r)
 	if err == nil && runs && f.Sight >= domain.SightText && b.tells(v, r) {
 		out.UnitTask, err = b.show(v, t, lines, out.Timeline)
+		rewordUnreached(v, t, standingOf(v, t, lines), out)
 	}
 	// A portal that gives out no links now may still have this one from earlier.
 	if out.UnitTask == nil || !out.UnitTask.HasLink && out.UnitTask.NoLink == "" || !task.Answerable(v.Policy, t) {
 		out.Actions = slices.DeleteFunc(out.Actions, func(a api.Action) bool { return a.Step == policy.StepReplaceLink })
 	}
 	return err
+}
+
+// rewordUnreached no longer asks the desk to telephone a unit that has answered or has its message.
+func rewordUnreached(v *view.Viewer, t task.Task, standing string, out *api.Record) {
+	for i, u := range out.Unreached {
+		if u.ID == t.Unit && standing != "" {
+			out.Unreached[i].Text = strings.TrimSpace(u.Name + v.Say("：", ": ") + standing + v.Say("。", ". ") + u.Phone)
+		}
+	}
+}
+
+// standing provides task.Standing.
+func (b *tasks) standing(v *view.Viewer, f lookup.Found) (string, error) {
+	t, runs := task.Of(f.Def, f.Record)
+	if !runs {
+		return "", nil
+	}
+	lines, err := b.historyOf(f.Def, f.Record)
+	return standingOf(v, t, lines), err
+}
+
+// standingOf is empty for an emergency, which is always telephoned, and once the desk has spoken to the unit.
+func standingOf(v *view.Viewer, t task.Task, lines []historyLine) (words string) {
+	if records.IsEmergency(t.Record) || policy.Telephoned(v.Policy, t.Def, t.Record).Told {
+		return ""
+	}
+	for _, line := range lines {
+		if line.Unit == t.Unit && line.At >= t.Work.At && !line.By.IsZero() {
+			words = v.Say("消息已复制，还没回复", "Message copied, no answer yet")
+		}
+	}
+	for _, e := range t.Answers(v.Policy) {
+		if act := task.ActOf(e); act != "" && domain.IsUnitAnswer(e.Actor) {
+			words = v.Say("已回复“"+wire.TaskActs[act].ZH+"”", "Answered: "+wire.TaskActs[act].EN)
+		}
+	}
+	return words
 }
 
 // labelRemarks tells the desk which of its notes go into the message.

@@ -28,6 +28,7 @@ type tasks struct {
 func New(a *app.App, reg *app.Registry) {
 	b := &tasks{app: a, copied: reg.Facts("task_copies", nil)}
 	task.Chats.Provide(reg, reg.Copies(matter.Copy{Outside: b.wasPassedOn}))
+	task.Standing.Provide(reg, b.standing)
 	reg.RecordSection(b.addTask)
 	reg.AlarmRule(task.ReasonUnapplied, matter.AlarmRule{Cause: matter.UntilHeard})
 	desk := route.Right{Permission: route.Desk.Permission, Who: route.Reports.Who} // The county's desk dispatches too.

@@ -1,6 +1,7 @@
 package tasks_test
 
 import (
+	"encoding/json"
 	"slices"
 	"strings"
 	"testing"
@@ -111,6 +112,28 @@ func TestAnAnswerCountsFromWhenItWasSentAndOnce(t *testing.T) {
 		t.Errorf("%+v", answers)
 	}
 	b.Verify()
+}
+
+func TestTheDeskIsNotAskedToTelephoneAUnitThatHasItsMessage(t *testing.T) {
+	t.Parallel()
+	b := apptest.New(t)
+	b.Time.Add(31 * 24 * time.Hour) // Nobody in the village signs in.
+	r := dispatch(b, "路灯不亮", fixture.Village)
+	expect := func(want string) {
+		t.Helper()
+		rows, err := json.Marshal(apptest.Call[any](b, "duty", "getInbox", "", nil))
+		notice := page(b, "duty", r).Unreached[0].Text
+		if err != nil || !strings.Contains(string(rows), want) || !strings.Contains(notice, want) {
+			t.Errorf("want %q in the notice %q and in %s (%v)", want, notice, rows, err)
+		}
+	}
+	expect("电话")
+	apptest.Call[any](b, "duty", "noteTaskCopied", "id="+r.ID.String(), nil)
+	expect("消息已复制，还没回复")
+	_, err := task.Enter(t.Context(), app.New(b.Views), r, task.Answer{Role: domain.RoleByLink, Unit: fixture.Village, Round: r.Steps[1].At,
+		Act: task.Received, Name: "骆根土", At: b.Time.Millis(), Key: "one answer"})
+	fixture.Must(t, err)
+	expect("已回复“收到”")
 }
 
 func TestChasingListsOverdueMattersFirst(t *testing.T) {

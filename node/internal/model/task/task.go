@@ -7,9 +7,11 @@ import (
 
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/app"
+	"github.com/fengqiao/fengqiao/node/internal/core/lookup"
 	"github.com/fengqiao/fengqiao/node/internal/core/policy"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
 	"github.com/fengqiao/fengqiao/node/internal/core/released"
+	"github.com/fengqiao/fengqiao/node/internal/core/view"
 )
 
 // Task lasts from a dispatch to a unit until the matter is returned, taken back, moved or closed.
@@ -43,6 +45,8 @@ var (
 	Texts = app.Slot[func(Task) ([]Texted, error)]{Name: "texts about a task"}
 	// Chats is the destination of the words in a task's messages.
 	Chats = app.Slot[app.Destination]{Name: "the destination of a task's words"}
+	// Standing says in a few words what a unit last answered, or else that its message was copied. It may be empty.
+	Standing = app.Slot[func(*view.Viewer, lookup.Found) (string, error)]{Name: "how a task stands"}
 	// Links returns the link of a task.
 	Links = app.Slot[func(Task) (Link, error)]{Name: "the link of a task"}
 )
