@@ -189,7 +189,7 @@ export default async function ({ url, root, password, context, test }) {
     await hands.atMost('dispatch again, copy', { forms: 1, clicks: 3, keys: 4 })
     await look(desk, 'tasklink-inbox')
     await accessible(desk, 'the inbox with a message')
-    await cadre.open(m.link, '这个链接已失效')
+    await cadre.open(m.link, '有人回复“办不了”，已退回值班室')
     Object.assign(m, { village: '大溪村', link: linksIn(message)[0] })
   })
 
@@ -240,7 +240,7 @@ export default async function ({ url, root, password, context, test }) {
       const { state, fields } = await get(m)
       assert(state === 'closed' && fields.result.v === m.result, `${m.title} is ${state} with ${fields.result.v}`)
     }
-    await cadres[redone.village].open(redone.link, '这个链接已失效')
+    await cadres[redone.village].open(redone.link, '这件事已办结，辛苦了')
   })
 
   await test('an answer in the chat is pasted with its photos, and no result is recorded while one of them fails', async () => {

@@ -125,6 +125,9 @@ type Identity struct {
 	sign    ed25519.PrivateKey
 	origin  envelope.Hash
 	storage storage
+
+	// Ceiling begins the time that the disk has for one save, and returns what ends it. Every reader waits for a save. It may be nil.
+	Ceiling func() (stop func())
 }
 
 // OrganisationKeys are what a seat holds for its organisation.
@@ -227,6 +230,9 @@ func (id *Identity) save() error {
 	}
 	if err != nil {
 		return err
+	}
+	if id.Ceiling != nil {
+		defer id.Ceiling()()
 	}
 	return disk.WriteFile(filepath.Join(id.dir, fileName), b)
 }

@@ -4,7 +4,7 @@ import { computed } from 'vue'
 import { dateTime, labelled, say, t } from '../shared/i18n'
 import PhotoGallery from '../shared/PhotoGallery.vue'
 import type { Action, Field, RecordView, TimelineEntry, Value } from '../shared/types'
-import { filesOfRound, lastAnswer } from './answered'
+import { filesOfRound, lastAnswer, saidAfter } from './answered'
 
 /** A form for several matters has no `record`. */
 const props = defineProps<{
@@ -12,6 +12,10 @@ const props = defineProps<{
 }>()
 const result = computed(() => props.record && lastAnswer(props.record, 'resolve', 'self_resolve'))
 const returned = computed(() => props.record && props.action.holder === 'to' && lastAnswer(props.record, 'return'))
+const later = computed(() => {
+  const checked = props.reviewed.some(({ field }) => field.key === 'result') ? result.value : returned.value
+  return props.record && checked ? saidAfter(props.record, checked) : []
+})
 const author = ({ actor, ...e }: TimelineEntry) =>
   [actor.organisation_name, actor.name, e.via, dateTime(e.happened_at || e.at)].filter(Boolean).join(' · ')
 </script>
@@ -30,6 +34,10 @@ const author = ({ actor, ...e }: TimelineEntry) =>
   <dl v-if="returned" class="reviewed">
     <dt class="soft small">{{ labelled(returned.title, author(returned)) }}</dt>
     <dd class="wrap">{{ returned.note?.hidden ? t('record.hidden') : returned.note?.v }}</dd>
+  </dl>
+  <dl v-for="entry in later" :key="entry.op" class="note amber">
+    <dt class="small">▲ {{ labelled(t('step.saidLater'), author(entry)) }}</dt>
+    <dd class="wrap">{{ entry.note?.hidden ? t('record.hidden') : entry.note?.v }}</dd>
   </dl>
 </template>
 

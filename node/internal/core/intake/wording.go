@@ -194,6 +194,7 @@ func lacksWording(v *view.Viewer, readers string, s wordingState) string {
 func wordingHint(v *view.Viewer, r *domain.Record) string {
 	hint := v.Say("承办单位看不到来件原文，只看这段话。请删去能认出反映人的称呼、住址和经过，留下办事要用的地点。",
 		"The unit reads this in place of the report. Take out any name, address or detail that tells who sent it. Keep the place of the work.")
+	hint += v.Say("这段话也会写进给单位的消息，可能整个微信群都看得到。", " It also goes into the unit's message, which a whole chat group may read.")
 	switch {
 	case records.IsEmergency(r) && !r.Has(lookup.FieldPlace):
 		return hint + v.Say("这件紧急事项没有“发生地点”，填上之前他们也看得到原文和附件。",

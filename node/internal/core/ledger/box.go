@@ -139,6 +139,7 @@ func (b *Ledger) Load() (err error) {
 		return err
 	}
 	b.Local.Ceiling = func() func() { return b.StallTimer("local").Stop }
+	b.ID.Ceiling = func() func() { return b.StallTimer("identity").Stop }
 	b.Local.OnFailure(b.fatal)
 	b.KV = localdb.New(b.Local)
 	b.connectJobs()

@@ -3,6 +3,8 @@ package lookup
 import (
 	"bytes"
 	"cmp"
+	"errors"
+	"regexp"
 	"slices"
 	"strings"
 
@@ -118,5 +120,13 @@ func (b *Lookup) CopiedFrom(r *domain.Record, note string) (*domain.Record, erro
 // Redact takes out of a reporter's words what patterns recognise of them. They miss much, so the result is only a proposal.
 func (b *Lookup) Redact(r *domain.Record, text string) (string, error) {
 	text, err := b.ReplaceReporter(r, text)
-	return HideNumbers(replaceAll(text, deidentify.Speakers(text), theReporter)), err
+	said, unread := b.PlainValues(r, "reporter_name")
+	text = replaceAll(text, deidentify.Speakers(text), theReporter)
+	if name := []rune(records.Text(said["reporter_name"])); len(name) == 3 && !strings.ContainsAny(string(name[1:]), "先女小大老阿师某") {
+		// Neighbours know them by their given name, which a street may have too.
+		text = regexp.MustCompile(regexp.QuoteMeta(string(name[1:]))+`([^路街巷村桥]|$)`).ReplaceAllString(text, theReporter+"$1")
+	}
+	return chatNames.ReplaceAllString(HideNumbers(text), "$1***"), errors.Join(err, unread)
 }
+
+var chatNames = regexp.MustCompile(`((?:微信|(?i:qq))号?[是为:： ]*)[A-Za-z0-9][\w-]{4,}`)

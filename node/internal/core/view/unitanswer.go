@@ -2,6 +2,7 @@ package view
 
 import (
 	"cmp"
+	"time"
 
 	"github.com/fengqiao/fengqiao/node/api"
 	"github.com/fengqiao/fengqiao/node/domain"
@@ -14,6 +15,9 @@ func (v *Viewer) signAnswer(f lookup.Found, e *domain.Entry, t *api.TimelineEntr
 	t.Via = v.ActorName(e.Actor)
 	if t.Actor.RoleTitle = t.Via; e.Effect == domain.Note {
 		t.Title = v.Say("回复（由值班室处理）", "Answer for the desk to act on")
+	}
+	if t.At-t.HappenedAt < time.Minute.Milliseconds() { // It was not entered late.
+		t.HappenedAt = 0
 	}
 	e.Inputs = nil // They are the box's, and not what anybody chose.
 	name, err := v.noteValue(f, *e, records.FullValue(e.Sealed, domain.InSigner))

@@ -107,8 +107,9 @@ func (b *Citizens) linkOfTask(t task.Task) (task.Link, error) {
 	outdated := b.lines[tenant] != nil && b.lines[tenant].lacksTasks
 	b.mu.Unlock()
 	switch {
-	case released.Withheld(t.Def, t.Record):
-		return task.Link{Why: domain.Text{ZH: "限制知悉的事项没有链接，请打电话", EN: "A restricted matter has no link. Telephone the unit."}}, nil
+	case t.Private():
+		return task.Link{Why: domain.Text{ZH: "限制知悉或保密过的事项不发群，也没有链接，请打电话",
+			EN: "A matter that is or was confidential stays out of chats, and has no link. Telephone the unit."}}, nil
 	case !task.Answerable(p, t):
 		return task.Link{Why: policy.NewerRules}, nil
 	case at.address == byStick:
@@ -133,15 +134,17 @@ func (b *Citizens) TaskLink(t task.Task) (wire.Link, error) {
 func (b *Citizens) taskPage(l taskLink) (portalPage, error) {
 	p, r := b.app.Node.Policy(), l.Record
 	page := portalPage{link: l.link, answer: wire.Answer{Matter: r.ID.String(), State: wire.StateTaskEnded}}
-	if l.Ended || l.replaced || r.Refused || released.Withheld(l.Def, r) {
-		page.until = r.ChangedAt + endedTaskLife.Milliseconds()
+	if l.Ended || l.replaced || r.Refused || l.Private() {
+		if page.until = r.ChangedAt + endedTaskLife.Milliseconds(); l.Ended && !l.replaced && !l.Private() {
+			page.answer.Ending = l.Ending
+		}
 		return page, nil
 	}
 	brief, err := task.BriefOf(b.app, l.Task)
 	page.answer.State, page.answer.Due = wire.StateTask, brief.Due
 	page.answer.Task = &wire.Task{Round: l.Work.At, Unit: p.Name(l.Unit), Number: brief.Number.String(), Village: brief.Village.String(),
 		What: brief.What.String(), Place: brief.Place.String(), Remark: brief.Remark.String(),
-		Redo: l.Work.Op != l.Given.Op, Emergency: records.IsEmergency(r), Paused: r.Suspended}
+		Redo: l.Redo(), Emergency: records.IsEmergency(r), Paused: r.Suspended}
 	for _, e := range l.Answers(p) {
 		if reply := task.ActOf(e); reply != "" {
 			page.answer.Task.Replies = append(page.answer.Task.Replies, wire.TaskReply{At: records.Happened(e), Reply: reply})

@@ -29,12 +29,12 @@ type sentTask struct {
 func (w *linkedTown) dispatch(fields map[string]any) *sentTask {
 	w.T.Helper()
 	all := map[string]any{"title": "路灯不亮", "type": "01", "source": "phone", "village": fixture.Village, "place": "老桥东头",
-		"content": "王秀英说老桥东头的路灯不亮，电话13905850201", "reporter_name": "王秀英", "reporter_phone": "13905850201"}
+		"content": "王秀英说老桥东头的路灯不亮，电话13905850201，秀英的微信xiuying68", "reporter_name": "王秀英", "reporter_phone": "13905850201"}
 	for key, value := range fields {
 		all[key] = value
 	}
 	s := &sentTask{linkedTown: w, r: w.MustCreate("duty", "event", "register", all)}
-	s.take("dispatch", matter.Input{Inputs: map[string]any{"to": fixture.Village}, Note: "修好后告诉王秀英"})
+	s.take("dispatch", matter.Input{Inputs: map[string]any{"to": fixture.Village}, Note: "她爱告状"})
 	return s.copied()
 }
 
@@ -102,8 +102,7 @@ func TestATaskIsAnsweredThroughItsLink(t *testing.T) {
 	t.Parallel()
 	s := newLinkedTown(t).dispatch(nil)
 	for _, text := range []string{s.message, s.form} {
-		s.expect(text, "老桥东头的路灯不亮", "王秀英", "0201")
-		s.expect(text, "修好后告诉反映人")
+		s.expect(text, "老桥东头的路灯不亮", "秀英", "0201", "xiuying", "告状")
 		s.expect(text, s.r.Number)
 	}
 	preview, err := http.Get(s.url + "/task")
@@ -149,7 +148,7 @@ func TestATaskIsAnsweredThroughItsLink(t *testing.T) {
 	s.awaitState("resolved")
 	s.take("verify", matter.Input{})
 	s.take("close", matter.Input{})
-	s.expect(s.shown(), "已失效", "路灯", "<form")
+	s.expect(s.shown(), "已办结", "路灯", "<form")
 	s.Verify()
 }
 
@@ -205,6 +204,18 @@ func TestThePageSaysThatTheBoxIsNotReached(t *testing.T) {
 	s.expect(s.postTo("/task", "link", s.token), "联系不上值班室")
 }
 
+func TestTheDeskChangesWhatTheGroupReads(t *testing.T) {
+	t.Parallel()
+	s := newLinkedTown(t).dispatch(nil)
+	s.expect(s.page("duty", s.r).Wording.Text, "路灯不亮，电话***")
+	s.take("reword", matter.Input{Wording: "是老桥西头那一盏"})
+	now := s.copied()
+	if s.expect(now.message, "老桥西头", "东头"); now.token != s.token {
+		t.Error("the link has changed")
+	}
+	s.expect(now.form, "老桥西头", "东头")
+}
+
 func TestAReturnGoesToTheDesk(t *testing.T) {
 	t.Parallel()
 	s := newLinkedTown(t).dispatch(nil)
@@ -215,7 +226,7 @@ func TestAReturnGoesToTheDesk(t *testing.T) {
 	if s.awaitState("accepted"); s.now().Holder != s.Organisation() || !s.hasNote(s.r, "供电所") {
 		t.Errorf("it lies with %s", s.now().Holder)
 	}
-	s.expect(s.shown(), "已失效")
+	s.expect(s.shown(), "已退回值班室", "<form")
 }
 
 func TestALinkDoesNotSignForAnEmergency(t *testing.T) {

@@ -120,7 +120,7 @@ func (b *tasks) chase(v *view.Viewer, code string, open []openTask) (ChasedUnit,
 		if t.silentSince != 0 {
 			out.Silent, out.SilentSince = out.Silent+1, min(orNever(out.SilentSince), t.silentSince)
 		}
-		if len(lines) == mostListed || released.Withheld(t.Def, t.Record) || v.See(t.Def, t.Record).Sight < domain.SightText {
+		if len(lines) == mostListed || t.Private() || v.See(t.Def, t.Record).Sight < domain.SightText {
 			continue
 		}
 		line, err := b.lineOf(len(lines)+1, t, overdue)

@@ -1,6 +1,7 @@
 package tasks
 
 import (
+	"errors"
 	"fmt"
 	"slices"
 	"strings"
@@ -9,6 +10,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/api"
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/core/lookup"
+	"github.com/fengqiao/fengqiao/node/internal/core/matter"
 	"github.com/fengqiao/fengqiao/node/internal/core/policy"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
 	"github.com/fengqiao/fengqiao/node/internal/core/view"
@@ -60,6 +62,7 @@ func (b *tasks) addTask(v *view.Viewer, f lookup.Found, out *api.Record) error {
 	if err == nil && runs && f.Sight >= domain.SightText && b.tells(v, r) {
 		out.UnitTask, err = b.show(v, t, lines, out.Timeline)
 		rewordUnreached(v, t, standingOf(v, t, lines), out)
+		err = errors.Join(err, b.offerRewording(v, t, out))
 	}
 	// A portal that gives out no links now may still have this one from earlier.
 	if out.UnitTask == nil || !out.UnitTask.HasLink && out.UnitTask.NoLink == "" || !task.Answerable(v.Policy, t) {
@@ -68,13 +71,41 @@ func (b *tasks) addTask(v *view.Viewer, f lookup.Found, out *api.Record) error {
 	return err
 }
 
-// rewordUnreached no longer asks the desk to telephone a unit that has answered or has its message.
+// rewordUnreached tells the desk how a unit in which nobody signs in is reached, and what does not reach it.
 func rewordUnreached(v *view.Viewer, t task.Task, standing string, out *api.Record) {
-	for i, u := range out.Unreached {
-		if u.ID == t.Unit && standing != "" {
-			out.Unreached[i].Text = strings.TrimSpace(u.Name + v.Say("：", ": ") + standing + v.Say("。", ". ") + u.Phone)
+	at := slices.IndexFunc(out.Unreached, func(u api.Unreached) bool { return u.ID == t.Unit })
+	if at < 0 {
+		return
+	}
+	if u := &out.Unreached[at]; standing != "" {
+		u.Text = strings.TrimSpace(u.Name + v.Say("：", ": ") + standing + v.Say("。", ". ") + u.Phone)
+	} else if !t.Private() && !records.IsEmergency(t.Record) && !policy.Telephoned(v.Policy, t.Def, t.Record).Told {
+		u.Text += v.Say("。也可以复制消息发给对方。", " Or copy the message and send it to them.")
+	}
+	for i, a := range out.Actions {
+		if a.Effect == string(domain.Urge) || a.Step == "give_files" || a.Step == "release_reporter" {
+			out.Actions[i].Hint += v.Say("这个单位没有人登录，看不到这一步，消息和链接里也没有。请打电话或另外告诉对方。",
+				" Nobody in this unit signs in, and neither the message nor the link shows this. Tell them yourself.")
 		}
 	}
+}
+
+// offerRewording lets the desk change the words of a message and its page, also where the report is its own.
+func (b *tasks) offerRewording(v *view.Viewer, t task.Task, out *api.Record) error {
+	offered := slices.ContainsFunc(out.Actions, func(a api.Action) bool { return a.Step == matter.StepReword })
+	if offered || t.Private() || !matter.MayWord(v.Policy, v.Caller, t.Def, t.Record) {
+		return nil
+	}
+	out.Actions = append(out.Actions, api.Action{Step: matter.StepReword, Effect: matter.StepReword, Allowed: true,
+		Title: v.Say("修改消息内容", "Change the message"), Initials: "xgxxnr"})
+	if out.Wording != nil {
+		return nil
+	}
+	brief, err := task.BriefOf(b.app, t)
+	out.Wording = &api.Wording{Steps: []string{matter.StepReword}, Text: brief.Words().String(),
+		Hint: v.Say("这段话写进消息和链接，整个微信群都看得到。请删去能认出反映人的称呼、住址和经过。",
+			"This goes into the message and its link, which a whole chat group reads. Take out whatever tells who reported it.")}
+	return err
 }
 
 // standing provides task.Standing.
@@ -109,9 +140,9 @@ func standingOf(v *view.Viewer, t task.Task, lines []historyLine) (words string)
 func labelRemarks(v *view.Viewer, f lookup.Found, out *api.Record) {
 	for i, a := range out.Actions {
 		switch a.Step {
-		case "dispatch", "reopen", "call_back":
+		case "reopen", "call_back":
 			if v.Policy.Runs(v.Caller, f.Record.Custodian) && !domain.Restricted(f.Def, f.Record) {
-				out.Actions[i].NoteTitle = v.Say("办理要求（会写进给承办单位的消息）", "What to do (goes into the unit's message)")
+				out.Actions[i].NoteTitle = v.Say("重办要求（会写进消息，群里都看得到）", "What to redo (the chat group reads it)")
 			}
 		case policy.StepReplaceLink:
 			out.Actions[i].Hint = v.Say("原来的链接马上作废。更换后请重新复制消息。", "The old link stops working. Copy the message again afterwards.")

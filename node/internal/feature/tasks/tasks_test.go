@@ -3,6 +3,7 @@ package tasks_test
 import (
 	"encoding/json"
 	"slices"
+	"strconv"
 	"strings"
 	"testing"
 	"time"
@@ -10,6 +11,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/api"
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/app"
+	"github.com/fengqiao/fengqiao/node/internal/core/ledger"
 	"github.com/fengqiao/fengqiao/node/internal/core/matter"
 	"github.com/fengqiao/fengqiao/node/internal/feature/tasks"
 	"github.com/fengqiao/fengqiao/node/internal/model/task"
@@ -79,6 +81,23 @@ func TestAReportFromOutsideLeavesOnlyInTheDesksWording(t *testing.T) {
 	}
 }
 
+func TestAReportThatWasHeldStaysOutOfChats(t *testing.T) {
+	t.Parallel()
+	b := apptest.New(t)
+	r, err := b.TakeIn(b.Ledger.OwnCaller(), map[string]any{"title": "猪场太臭", "type": "01", "source": "hotline",
+		"content": "隔壁猪场太臭，不要说是我反映的，怕他报复"})
+	fixture.Must(t, err)
+	b.Take("duty", r, "lift_hold", matter.Input{Note: "不涉及干部"})
+	b.Take("duty", b.MustRecord(r.ID), "accept", matter.Input{})
+	b.Take("duty", b.MustRecord(r.ID), "dispatch", matter.Input{Inputs: map[string]any{"to": fixture.Village}, Wording: "3组18号隔壁猪场太臭"})
+	chasing := apptest.Call[tasks.Chasing](b, "duty", "listChasing", "", nil).Units[0].Message
+	for _, text := range []string{page(b, "duty", r).UnitTask.Message, chasing} {
+		if strings.Contains(text, "猪场") || strings.Contains(text, "密") || !strings.Contains(text, "致电值班室") {
+			t.Error(text)
+		}
+	}
+}
+
 func TestAnAnswerCountsFromWhenItWasSentAndOnce(t *testing.T) {
 	t.Parallel()
 	b := apptest.New(t)
@@ -116,9 +135,12 @@ func TestAnAnswerCountsFromWhenItWasSentAndOnce(t *testing.T) {
 
 func TestTheDeskIsNotAskedToTelephoneAUnitThatHasItsMessage(t *testing.T) {
 	t.Parallel()
-	b := apptest.New(t)
-	b.Time.Add(31 * 24 * time.Hour) // Nobody in the village signs in.
-	r := dispatch(b, "路灯不亮", fixture.Village)
+	b := apptest.NewFrom(t, time.Now(), fixture.Township()) // Sessions go by the system clock.
+	lastSignIn := []byte(strconv.FormatInt(time.Now().AddDate(0, -2, 0).UnixMilli(), 10))
+	fixture.Must(t, b.Ledger.KV.Put(ledger.BucketAttendance, []byte(b.UserID("station")), lastSignIn, time.Time{}))
+	b.Stop()
+	b.Start()
+	r := dispatch(b, "路灯不亮", fixture.Station)
 	expect := func(want string) {
 		t.Helper()
 		rows, err := json.Marshal(apptest.Call[any](b, "duty", "getInbox", "", nil))
@@ -130,7 +152,7 @@ func TestTheDeskIsNotAskedToTelephoneAUnitThatHasItsMessage(t *testing.T) {
 	expect("电话")
 	apptest.Call[any](b, "duty", "noteTaskCopied", "id="+r.ID.String(), nil)
 	expect("消息已复制，还没回复")
-	_, err := task.Enter(t.Context(), app.New(b.Views), r, task.Answer{Role: domain.RoleByLink, Unit: fixture.Village, Round: r.Steps[1].At,
+	_, err := task.Enter(t.Context(), app.New(b.Views), r, task.Answer{Role: domain.RoleByLink, Unit: fixture.Station, Round: r.Steps[1].At,
 		Act: task.Received, Name: "骆根土", At: b.Time.Millis(), Key: "one answer"})
 	fixture.Must(t, err)
 	expect("已回复“收到”")

@@ -6,6 +6,7 @@ import (
 	"net/http"
 	"slices"
 
+	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/lib/wire"
 )
 
@@ -35,6 +36,12 @@ func (w *Window) task(p *page, r *http.Request) error {
 	return w.showTask(p, r, s, &h, refused)
 }
 
+var endings = map[string]domain.Text{
+	"":              {ZH: "这个链接已失效", EN: "This link has ended"},
+	wire.TaskDone:   {ZH: "这件事已办结，辛苦了", EN: "This matter is closed. Thank you."},
+	wire.TaskCannot: {ZH: "有人回复“办不了”，已退回值班室", EN: "Somebody answered that it cannot be done"},
+}
+
 func (h *held) isTask() bool { return h.State == wire.StateTask || h.State == wire.StateTaskEnded }
 
 func (w *Window) showTask(p *page, r *http.Request, s *sent, h *held, refused error) error {
@@ -43,7 +50,7 @@ func (w *Window) showTask(p *page, r *http.Request, s *sent, h *held, refused er
 		return err
 	}
 	if p.Name, p.Title, p.Data = h.State, p.T("交办事项", "A task"), h; h.Task == nil {
-		p.Title = p.T("这个链接已失效", "This link has ended")
+		p.Title = p.In(endings[h.Ending])
 	}
 	if s.fields["reply"] == "" || refused != nil {
 		return refused

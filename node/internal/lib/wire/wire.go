@@ -190,7 +190,8 @@ type Answer struct {
 	Checks []Check `json:"checks,omitempty"` // of an enterprise
 	Orders []Order `json:"orders,omitempty"`
 
-	Task *Task `json:"task,omitempty"` // of a unit
+	Task   *Task  `json:"task,omitempty"`   // of a unit
+	Ending string `json:"ending,omitempty"` // the answer with which a task has ended, if any
 }
 
 // Check is a list of questions that an enterprise answers by itself.

@@ -21,14 +21,14 @@ type Text = released.Text[released.Message]
 type Brief struct {
 	Number, Village Text
 	What, Place     Text
-	Remark          Text // what the desk wrote with the dispatch or the redo
+	Remark          Text // what the desk wrote with a redo
 	Due             int64
 }
 
-// BriefOf releases a task. Of a report from outside it has only the desk's wording, and of a restricted matter nothing.
+// BriefOf releases a task. Of a report from outside it has only the desk's wording, and of a private one nothing.
 func BriefOf(a *app.App, t Task) (b Brief, err error) {
 	p, r := a.Node.Policy(), t.Record
-	if released.Withheld(t.Def, r) {
+	if t.Private() {
 		return b, nil
 	}
 	b.Number, b.Village = released.Serial[released.Message](r), released.Organisation[released.Message](p, r.Text(domain.FieldVillage))
@@ -47,6 +47,11 @@ func BriefOf(a *app.App, t Task) (b Brief, err error) {
 	return b, err
 }
 
+// Words returns what happened, and where.
+func (b Brief) Words() Text {
+	return released.Join("\n", b.What, labelled(released.Constant[released.Message]("地点："), b.Place))
+}
+
 type words struct{ what, place, remark string }
 
 // deskWords returns what the desk wrote for the unit, or read and sent to it.
@@ -57,7 +62,7 @@ func deskWords(a *app.App, t Task) (said words, err error) {
 		return said, err
 	}
 	text := a.Records.Carry(r, Chats.Of(a))
-	if note := records.FullValue(t.Work.Sealed, domain.InNote); note != nil && policy.ActsAsKeeper(t.Work.Actor, r) {
+	if note := records.FullValue(t.Work.Sealed, domain.InNote); note != nil && t.Redo() && policy.ActsAsKeeper(t.Work.Actor, r) {
 		if said.remark, err = text.Field(*note); err != nil && !ledger.Unreadable(err) {
 			return said, err
 		}
@@ -96,7 +101,7 @@ func Message(a *app.App, t Task) (Text, error) {
 	p, r := a.Node.Policy(), t.Record
 	office, unit := released.Organisation[released.Message](p, r.Custodian), released.Organisation[released.Message](p, t.Unit)
 	callBack := released.Join(" ", released.Constant[released.Message]("详情请致电值班室"), released.Phone[released.Message](p, r.Custodian))
-	if released.Withheld(t.Def, r) {
+	if t.Private() {
 		return released.Format("【%s】有一件事项请%s办理，%s", office, unit, callBack), nil
 	}
 	b, err := BriefOf(a, t)
@@ -105,18 +110,17 @@ func Message(a *app.App, t Task) (Text, error) {
 	}
 	link, err := Links.Of(a)(t)
 	head := released.Format("【%s】请%s办理", office, unit)
-	if t.Work.Op != t.Given.Op {
+	if t.Redo() {
 		head = released.Format("【%s】请%s重办", office, unit)
 	}
-	if b.What.IsEmpty() {
+	if b.What = b.What.Cut(longestWords); b.What.IsEmpty() {
 		b.What = callBack
 	}
 	var urgent Text
 	if records.IsEmergency(r) {
 		urgent = released.Constant[released.Message]("特急！请马上处置，并回电值班室")
 	}
-	return released.Join("\n", head, urgent, released.Join(" ", b.Number, b.Village), b.What.Cut(longestWords),
-		labelled(released.Constant[released.Message]("地点："), b.Place),
+	return released.Join("\n", head, urgent, released.Join(" ", b.Number, b.Village), b.Words(),
 		labelled(released.Constant[released.Message]("要求："), b.Remark.Cut(longestWords)),
 		labelled(released.Constant[released.Message]("期限："), Deadline(b.Due)),
 		labelled(released.Constant[released.Message]("点开回复："), link.Address)), err

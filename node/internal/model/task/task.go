@@ -7,6 +7,7 @@ import (
 
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/app"
+	"github.com/fengqiao/fengqiao/node/internal/core/intake"
 	"github.com/fengqiao/fengqiao/node/internal/core/lookup"
 	"github.com/fengqiao/fengqiao/node/internal/core/policy"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
@@ -26,6 +27,7 @@ type Task struct {
 
 	Reported bool // The unit's result waits for the desk, which may ask for a redo.
 	Ended    bool
+	Ending   string // Done if its result was accepted, Cannot if the unit returned it, and else empty
 }
 
 // Texted is one text message about a task.
@@ -95,7 +97,11 @@ func (t *Task) follow(e domain.Entry) bool {
 	state, known := t.Def.State(e.To)
 	switch {
 	case known && state.Closed:
-		t.Ended = true
+		if t.Ended = true; t.Reported {
+			t.Ending = Done
+		}
+	case e.Step == steps[Cannot]:
+		t.Ended, t.Ending = true, Cannot
 	case e.Target == "" || e.Effect == domain.AskAssist || e.Effect == domain.OfferTo: // The holder stays.
 	case e.To == stateResolved:
 		t.Reported = true
@@ -133,9 +139,15 @@ func (t Task) Place() int {
 	return slices.IndexFunc(t.Record.Steps, func(e domain.Entry) bool { return e.Op == t.Given.Op })
 }
 
+// Private reports whether nothing of a matter may reach a chat group: it is restricted, or was held because its reporter fears somebody.
+func (t Task) Private() bool { return released.Withheld(t.Def, t.Record) || intake.WasLifted(t.Record) }
+
+// Redo reports whether the unit is asked to do again what it had reported as done.
+func (t Task) Redo() bool { return t.Work.Step == "reopen" || t.Work.Step == "call_back" }
+
 // Answerable reports whether somebody without an account can answer a task.
 func Answerable(p *policy.Policy, t Task) bool {
-	return t.Def.ID == records.KindEvent && !released.Withheld(t.Def, t.Record) && p.NeedLevel(domain.LevelUnitAnswers) == nil
+	return t.Def.ID == records.KindEvent && !t.Private() && p.NeedLevel(domain.LevelUnitAnswers) == nil
 }
 
 // Answers returns what the unit has done or said since it was last asked for work, also through the desk, the oldest first.

@@ -107,7 +107,7 @@ func (w *world) nextMove() move {
 		l.add(1.5, "line", "heal", "all")
 	}
 	if len(m.links) > 0 {
-		l.add(2+l.taste("links"), "group", "answer", m.name)
+		l.add(8+2*l.taste("links"), "group", "answer", m.name)
 	}
 	if m.receipt != nil {
 		l.add(l.taste("follow"), "citizen", "follow", m.name)
@@ -175,7 +175,7 @@ func (x *mix) weigh(m *matter, a action) float64 {
 	case a.Step == domain.StepWithdrawEntry:
 		return x.taste(a.Step) * x.atJoint(m)
 	case a.Step == "paste":
-		return 4 * x.taste("links")
+		return 40 // It is possible only while a unit has an event.
 	case a.Step == "decide":
 		return 5 * x.taste("decide")
 	case oneOf(effect, domain.OfferTo, domain.Recall):

@@ -9,6 +9,7 @@ import (
 
 	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/node/domain"
+	"github.com/fengqiao/fengqiao/node/internal/core/intake"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
 	"github.com/fengqiao/fengqiao/node/internal/lib/wire"
 	"github.com/fengqiao/fengqiao/node/internal/model/task"
@@ -24,7 +25,8 @@ type chatLink struct {
 var roundInput = regexp.MustCompile(`name="round" value="(\d+)"`)
 
 func mayPaste(p *person, pg *page) bool {
-	return pg.UnitTask != nil && pg.Kind == records.KindEvent && !pg.Restricted && p.box.w.level >= domain.LevelUnitAnswers
+	return pg.UnitTask != nil && pg.Kind == records.KindEvent && p.box.w.level >= domain.LevelUnitAnswers && !pg.Restricted &&
+		!intake.WasLifted((&matter{w: p.box.w, id: pg.ID}).at(p.box))
 }
 
 // paste has the desk copy a task's message into a group. A portal that is served by USB files gives the message no link,

@@ -10,7 +10,7 @@ import { useCopyKey } from '../submitkey'
 import MessageText from './MessageText.vue'
 import { t } from './words'
 
-const props = defineProps<{ record: string; task: NonNullable<RecordView['unit_task']>; inNotice?: boolean }>()
+const props = defineProps<{ record: string; task: NonNullable<RecordView['unit_task']>; inNotice?: boolean; edit?: () => void }>()
 const emit = defineEmits<{ noted: [] }>()
 const text = useTemplateRef('text')
 useCopyKey(() => text.value?.copy())
@@ -33,6 +33,7 @@ if (!props.inNotice) {
   >
     <h2 v-if="!inNotice">{{ t('messageFor', { unit: task.unit }) }}</h2>
     <template #below="{ quiet }">
+      <button v-if="edit" type="button" class="btn small" @click="edit">{{ t('changeMessage') }}</button>
       <p v-if="task.copied_at && quiet" class="soft small">{{ t('copiedAt', { time: shortTime(task.copied_at) }) }}</p>
       <p v-if="task.no_link" class="soft small">{{ task.no_link }}</p>
       <p v-if="task.texted" class="soft small">{{ t('texted', { state: task.texted }) }}</p>

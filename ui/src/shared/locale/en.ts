@@ -270,6 +270,7 @@ const en: Record<keyof typeof zh, string> = {
   'search.narrow': 'Narrow down',
   'duty.when': 'When',
   'step.late': 'It happened earlier',
+  'step.saidLater': 'Answered later',
   'record.written': 'entered {time}',
   'now.title': 'The situation now',
   'duty.handover': 'Handover',

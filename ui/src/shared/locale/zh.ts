@@ -254,6 +254,7 @@ export default {
   'search.narrow': '筛选',
   'duty.when': '时间',
   'step.late': '补录',
+  'step.saidLater': '之后又有回复',
   'record.written': '{time} 补录',
   'now.title': '当前态势',
   'duty.handover': '交接班',
