@@ -5,8 +5,10 @@ import (
 	"net/http/httptest"
 	"path/filepath"
 	"slices"
+	"strings"
 	"testing"
 
+	"github.com/fengqiao/fengqiao/node/api"
 	"github.com/fengqiao/fengqiao/packaging/released/internal/boxtest"
 )
 
@@ -36,6 +38,9 @@ func writeOn(t *testing.T, sample boxtest.Sample, dir, box string) {
 	if got := boxtest.Shown(t, server.URL)[r.ID]; !slices.Contains(got.Notes, "升级后的备注") {
 		t.Errorf("the new matter is %+v", got)
 	}
+	if box == "lone" {
+		dispatchedEventHasItsMessage(t, duty, boxtest.Shown(t, server.URL))
+	}
 	if box != "county" { // which has no such desk
 		var callouts struct{ Waits bool }
 		if duty.Do(http.MethodGet, "/callouts", nil, &callouts); callouts.Waits != (sample.Level < 2) {
@@ -45,6 +50,23 @@ func writeOn(t *testing.T, sample boxtest.Sample, dir, box string) {
 	if box == "lone" || box == "county" { // These keep a calendar.
 		boxtest.Wait(t, "the upgrade does not bring the holidays of 2027", func() bool { return hasHolidays(duty, 2027) })
 	}
+}
+
+// dispatchedEventHasItsMessage also checks that the note of the earlier dispatch, which was written for staff, stays out of it.
+func dispatchedEventHasItsMessage(t *testing.T, duty *boxtest.Person, matters map[string]boxtest.Seen) {
+	for id, matter := range matters {
+		if matter.Title != "示例占道" {
+			continue
+		}
+		var r api.Record
+		duty.Do(http.MethodPost, "/records/"+id+"/task/copied", nil, &r)
+		if task := r.UnitTask; task == nil || task.CopiedAt == 0 || !strings.Contains(task.Message, "示例占道") ||
+			strings.Contains(task.Message, "请今天办") {
+			t.Errorf("its task is %+v", task)
+		}
+		return
+	}
+	t.Error("the sample lacks its dispatched event")
 }
 
 func hasHolidays(p *boxtest.Person, year int) bool {
