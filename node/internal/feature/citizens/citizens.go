@@ -193,7 +193,8 @@ type line struct {
 	opened bool          // all answers were looked through since the start
 	day    string        // on which enterprises were last told
 
-	tasks      map[envelope.RecordID]struct{} // matters whose task pages are to be put; under Citizens.mu, as is the next
+	tasks      map[envelope.RecordID]struct{} // matters whose task pages are to be put; under Citizens.mu, as are the next two
+	openTasks  map[envelope.RecordID]bool     // open matters that have had such a page
 	lacksTasks bool                           // it is too old to show them
 
 	start      string                     // of the window, as it last said
@@ -238,7 +239,8 @@ func (b *Citizens) windows() (map[string]*line, error) {
 		at, ok, err := b.pairingOf(tenant)
 		failed = errors.Join(failed, err)
 		if ok && at.address != byStick {
-			now[tenant] = &line{at: at, tasks: map[envelope.RecordID]struct{}{}, logged: rate.Sometimes{Interval: logEvery}}
+			now[tenant] = &line{at: at, tasks: map[envelope.RecordID]struct{}{}, openTasks: map[envelope.RecordID]bool{},
+				logged: rate.Sometimes{Interval: logEvery}}
 		}
 	}
 	b.mu.Lock()

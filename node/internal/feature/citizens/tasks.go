@@ -29,15 +29,32 @@ import (
 const endedTaskLife = 30 * 24 * time.Hour
 
 func hasTaskPages(r *domain.Record) bool {
-	return r.Definition.ID == records.KindEvent && task.WasGiven(r)
+	return r.Definition.ID == records.KindEvent && (task.WasGiven(r) || slices.ContainsFunc(r.Late, gaveTask))
+}
+
+// gaveTask reports whether a step without effect had a link while its box knew no better.
+func gaveTask(l domain.LateStep) bool {
+	return l.Step == "dispatch" || l.Step == "dispatch_down" || l.Step == "call_back"
+}
+
+// tasksOf returns all tasks that a matter has been, and before them those of some steps without effect.
+func tasksOf(p *policy.Policy, r *domain.Record, lost []domain.LateStep) (all []task.Task) {
+	def, known := p.Definition(r.Definition)
+	if !known || def.ID != records.KindEvent {
+		return nil
+	}
+	for _, l := range lost {
+		if e := l.Entry(def); gaveTask(l) {
+			all = append(all, task.Task{Def: def, Record: r, Unit: cmp.Or(e.Target, e.Actor.Organisation), Given: e, Work: e, Ended: true})
+		}
+	}
+	return append(all, task.History(def, r)...)
 }
 
 // taskTenants returns the tenants whose units have had a matter.
 func taskTenants(p *policy.Policy, r *domain.Record) (tenants []string) {
-	if def, known := p.Definition(r.Definition); known && hasTaskPages(r) {
-		for _, t := range task.History(def, r) {
-			tenants = append(tenants, p.TenantOf(t.Unit))
-		}
+	for _, t := range tasksOf(p, r, r.Late) {
+		tenants = append(tenants, p.TenantOf(t.Unit))
 	}
 	slices.Sort(tenants)
 	return slices.Compact(tenants)
@@ -63,15 +80,24 @@ type taskLink struct {
 	replaced bool
 }
 
-// linksOf returns the links of a task, the present one last.
-func (b *Citizens) linksOf(t task.Task) (all []taskLink, err error) {
+// linksOf returns the links of a task, the present one last. A replacement counts also if its step had no effect.
+func (b *Citizens) linksOf(t task.Task, lost []domain.LateStep) (all []taskLink, err error) {
 	keys, err := b.keys(b.app.Node.Policy().TenantOf(t.Unit))
 	if err != nil {
 		return nil, err
 	}
-	replacements := len(task.Replacements(t))
+	replacements := 0
+	if t.Place() >= 0 {
+		replacements = len(task.Replacements(t))
+	}
+	for i, l := range lost {
+		listedBefore := slices.ContainsFunc(lost[:i], func(other domain.LateStep) bool { return other.Op == l.Op })
+		if l.Step == policy.StepReplaceLink && l.At >= t.Given.At && !listedBefore {
+			replacements++
+		}
+	}
 	for n := range replacements + 1 {
-		key := seal.Derive(seal.Key(keys.Sign.Seed()), fmt.Sprintf("task %s %d %d %d", t.Record.ID, t.Place(), t.Given.At, n))
+		key := seal.Derive(seal.Key(keys.Sign.Seed()), fmt.Sprintf("task %s %d %d", t.Record.ID, t.Given.At, n))
 		all = append(all, taskLink{t, wire.Link{Number: wire.ReceiptOf(key[:]).Number, Key: key}, n < replacements})
 	}
 	return all, nil
@@ -80,13 +106,13 @@ func (b *Citizens) linksOf(t task.Task) (all []taskLink, err error) {
 // taskLinks returns all links that a tenant has had for a matter.
 func (b *Citizens) taskLinks(tenant string, r *domain.Record) (all []taskLink, err error) {
 	p := b.app.Node.Policy()
-	def, known := p.Definition(r.Definition)
-	if !known || !hasTaskPages(r) || r.Erased {
-		return nil, nil
+	lost, err := b.app.Records.WithoutEffect(r)
+	if err != nil || r.Erased {
+		return nil, err
 	}
-	for _, t := range task.History(def, r) {
+	for _, t := range tasksOf(p, r, lost) {
 		if p.TenantOf(t.Unit) == tenant {
-			links, err := b.linksOf(t)
+			links, err := b.linksOf(t, lost)
 			if err != nil {
 				return nil, err
 			}
@@ -123,8 +149,9 @@ func (b *Citizens) linkOfTask(t task.Task) (task.Link, error) {
 
 // TaskLink returns the present link of a task, whether or not its page is at the portal.
 func (b *Citizens) TaskLink(t task.Task) (wire.Link, error) {
-	links, err := b.linksOf(t)
-	if err != nil {
+	lost, unread := b.app.Records.WithoutEffect(t.Record)
+	links, err := b.linksOf(t, lost)
+	if err = errors.Join(err, unread); err != nil {
 		return wire.Link{}, err
 	}
 	return links[len(links)-1].link, nil
@@ -153,14 +180,19 @@ func (b *Citizens) taskPage(l taskLink) (portalPage, error) {
 	return page, err
 }
 
-// markTasks notes that the pages of a matter have changed. It needs b.mu.
+// markTasks notes that the pages of a matter have changed. It needs b.mu. A dispatch that loses a conflict leaves no trace on its
+// record, so a line remembers the matters that were open.
 func (b *Citizens) markTasks(r *domain.Record) (some bool) {
-	if len(b.lines) == 0 {
-		return false
-	}
-	for _, tenant := range taskTenants(b.app.Node.Policy(), r) {
-		if l := b.lines[tenant]; l != nil {
-			l.tasks[r.ID], some = struct{}{}, true
+	p := b.app.Node.Policy()
+	for tenant, l := range b.lines {
+		if !l.openTasks[r.ID] && !slices.Contains(taskTenants(p, r), tenant) {
+			continue
+		}
+		l.tasks[r.ID], some = struct{}{}, true
+		if def, known := p.Definition(r.Definition); known && records.IsOpen(def, r) {
+			l.openTasks[r.ID] = true
+		} else {
+			delete(l.openTasks, r.ID)
 		}
 	}
 	return some

@@ -136,6 +136,12 @@ func TestLinksInHistories(t *testing.T) {
 	}
 }
 
+func TestTheLinkOfADispatchThatCameLateEnds(t *testing.T) {
+	t.Parallel()
+	expectNoFailure(t, `a.duty event.register m1; line cut A; c.officer recall m1 to=B; a.duty dispatch m1 to=A.village; a.duty paste m1
+		a.duty replace_link m1; a.duty paste m1; line heal all; group answer m1 reply=done`, everydayRoutes)
+}
+
 func TestAnEventOfTheEarlierRulesIsAnsweredByLink(t *testing.T) {
 	t.Parallel()
 	o := runAt(t, "upgraded", envelope.Level-1, everydayRoutes, func(w *world) {
