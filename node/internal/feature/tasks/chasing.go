@@ -49,7 +49,7 @@ type ChasingCopied struct {
 	Matters []string `json:"matters" maxItems:"15"`
 }
 
-// mostListed keeps a message with its links within the 2,000 characters that a chat shows unfolded.
+// mostListed keeps a message with its links short enough to read in a chat.
 const mostListed = 15
 
 type openTask struct {
