@@ -145,7 +145,8 @@ func labelRemarks(v *view.Viewer, f lookup.Found, out *api.Record) {
 				out.Actions[i].NoteTitle = v.Say("重办要求（会写进消息，群里都看得到）", "What to redo (the chat group reads it)")
 			}
 		case policy.StepReplaceLink:
-			out.Actions[i].Hint = v.Say("原来的链接马上作废。更换后请重新复制消息。", "The old link stops working. Copy the message again afterwards.")
+			out.Actions[i].Hint = v.Say("群众窗口收到这一步后，原来的链接作废。更换后请重新复制消息。",
+				"The old link ends once the portal has heard of this. Copy the message again afterwards.")
 		}
 	}
 }
@@ -153,7 +154,7 @@ func labelRemarks(v *view.Viewer, f lookup.Found, out *api.Record) {
 func (b *tasks) addLine(v *view.Viewer, out *api.Record, id string, line historyLine) {
 	entry := api.TimelineEntry{Op: id, Step: "task_copied", Effect: string(domain.Receipt), At: line.At, TargetName: v.Policy.Name(line.Unit),
 		Title: v.Say("已复制交办消息", "Message copied"), Actor: api.Actor{ID: line.By.String(), Name: v.Say("本机", "System")}}
-	entry.TimeQuality = int(envelope.TimeSet) // The line keeps no word on its clock, and 0 would say that it was dead.
+	entry.TimeQuality = int(envelope.TimeSet) // The clock's quality is not stored, and 0 would mark the time as unknown.
 	if !line.By.IsZero() {
 		entry.Actor.Name = b.app.Directory.StaffName(line.By)
 	}

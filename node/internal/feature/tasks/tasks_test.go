@@ -81,6 +81,18 @@ func TestAReportFromOutsideLeavesOnlyInTheDesksWording(t *testing.T) {
 	}
 }
 
+func TestASecondCallerIsHiddenLikeTheFirst(t *testing.T) {
+	t.Parallel()
+	b := apptest.New(t)
+	lead := dispatch(b, "路灯不亮", fixture.Village)
+	second := b.MustCreate("duty", "event", "register", map[string]any{"title": "灯坏了", "type": "01", "reporter_name": "钱文华"})
+	fixture.Must(t, b.Matters.Merge(t.Context(), second.ID, lead.ID))
+	b.Take("duty", b.MustRecord(lead.ID), "reword", matter.Input{Wording: "路灯不亮，文华也来问过"})
+	if message := page(b, "duty", lead).UnitTask.Message; strings.Contains(message, "文华") || !strings.Contains(message, "也来问过") {
+		t.Error(message)
+	}
+}
+
 func TestAReportThatWasHeldStaysOutOfChats(t *testing.T) {
 	t.Parallel()
 	b := apptest.New(t)

@@ -78,12 +78,12 @@ func deskWords(a *app.App, t Task) (said words, err error) {
 	return said, err
 }
 
-// withoutCallers takes out the names and telephones of all who reported the matter, and every other telephone number.
+// withoutCallers takes out the names and telephones of all who reported the matter, as far as patterns find them.
 func withoutCallers(a *app.App, r *domain.Record, text string) (Text, error) {
 	for _, id := range records.Duplicates(r) {
 		duplicate, err := a.Records.Record(id)
 		if err == nil {
-			text, err = a.Records.WithoutReporter(duplicate, text)
+			text, err = a.Records.Redact(duplicate, text)
 		}
 		if err != nil && !errors.Is(err, errs.ErrNotFound) {
 			return Text{}, err
