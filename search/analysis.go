@@ -10,14 +10,6 @@ import (
 	"github.com/fengqiao/fengqiao/search/internal/numbers"
 )
 
-// Fold gives the form in which runes are compared: full width to half,
-// capitals to small, traditional to simplified. One rune stays one rune, so
-// that places in the folded text are places in the text.
-func Fold(r rune) rune { return fold.Rune(r) }
-
-// FoldString folds every rune; the number of runes stays the same.
-func FoldString(s string) string { return strings.Map(Fold, s) }
-
 func isHan(r rune) bool {
 	return r >= '一' && r <= '鿿' || r > '鿿' && unicode.Is(unicode.Han, r) || r == '〇' || r == '々' || r == placeholder
 }
@@ -27,7 +19,7 @@ func isWord(r rune) bool { return !isHan(r) && (unicode.IsLetter(r) || unicode.I
 // FoldNumber is the form of case numbers: any bracket style, any width.
 func FoldNumber(s string) string {
 	return strings.Map(func(r rune) rune {
-		if f := Fold(r); isHan(f) || isWord(f) {
+		if f := fold.Rune(r); isHan(f) || isWord(f) {
 			return f
 		}
 		return -1

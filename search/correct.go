@@ -8,6 +8,7 @@ import (
 	"strings"
 	"sync"
 
+	"github.com/fengqiao/fengqiao/search/fold"
 	"github.com/fengqiao/fengqiao/search/internal/synonyms"
 )
 
@@ -34,7 +35,7 @@ func (x *Index) Corrections(ctx context.Context, q Query) (out []string, err err
 			} else if n > 0 {
 				continue
 			}
-			all, words := guesses(FoldString(w.Text)), slices.Clone(q.Words)
+			all, words := guesses(fold.String(w.Text)), slices.Clone(q.Words)
 			for g := range all {
 				words[i] = Word{Text: all[g].text}
 				if all[g].hits, err = count(words...); err != nil {

@@ -12,12 +12,12 @@ import (
 // Document is what the index knows of a record.
 type Document struct {
 	ID      string
-	Texts   [classes]string
-	Names   []string // of persons; of class Identity
-	Hashes  []string // keyed hashes of ID cards and phones; of class Identity
-	Numbers []string // of the matter, in the form of FoldNumber
-	Scope   []string // terms that the filters of askers test
-	Title   string   // of a library entry, and part of its case text; it tells which law an article belongs to
+	Texts   [classes]string // A code that they have in groups is found without its separators if they also have it so: see fold.Codes.
+	Names   []string        // of persons; of class Identity
+	Hashes  []string        // keyed hashes of ID cards and phones; of class Identity
+	Numbers []string        // of the matter, in the form of FoldNumber
+	Scope   []string        // terms that the filters of askers test
+	Title   string          // of a library entry, and part of its case text; it tells which law an article belongs to
 	Values  Values
 	At      int64 // ms
 	Gone    bool  // is not to be found

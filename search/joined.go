@@ -6,6 +6,7 @@ import (
 	"unicode"
 	"unicode/utf8"
 
+	"github.com/fengqiao/fengqiao/search/fold"
 	"github.com/fengqiao/fengqiao/search/internal/numbers"
 )
 
@@ -24,15 +25,18 @@ func isBlank(r rune) bool {
 	return r <= ' ' || r >= utf8.RuneSelf && (r < '、' || r > '鿿') && (unicode.IsSpace(r) || unicode.Is(unicode.Cf, r))
 }
 
-func join(source string) joined {
+func join(source string) joined { return joinAt(source, false) }
+
+// joinAt also drops all separators of codes, if tight is set.
+func joinAt(source string, tight bool) joined {
 	j, out := joined{source: source}, make([]byte, 0, len(source))
 	before, blanks, dropped := ' ', 0, 0
 	for _, r := range source {
-		if r = Fold(r); isBlank(r) {
+		if r = fold.Rune(r); isBlank(r) || tight && fold.IsSeparator(r) {
 			out, blanks = append(out, ' '), blanks+1
 			continue
 		}
-		if blanks > 0 && (isHan(before) || isHan(r)) {
+		if blanks > 0 && (tight || isHan(before) || isHan(r)) {
 			out, dropped = out[:len(out)-blanks], dropped+blanks
 			j.gaps = append(j.gaps, gap{len(out), dropped})
 		}
@@ -47,7 +51,7 @@ func join(source string) joined {
 func (j joined) eachNumber(visit func(numbers.Number, *locator)) {
 	forms := []joined{j}
 	if len(j.gaps) > 0 {
-		forms = append(forms, joined{text: FoldString(j.source)})
+		forms = append(forms, joined{text: fold.String(j.source)})
 	}
 	for _, form := range forms {
 		in := &locator{joined: form}

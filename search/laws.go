@@ -5,6 +5,7 @@ import (
 	"regexp"
 	"strings"
 
+	"github.com/fengqiao/fengqiao/search/fold"
 	"github.com/fengqiao/fengqiao/search/internal/numbers"
 )
 
@@ -24,7 +25,7 @@ func lawOf(title string) string {
 
 // articleOf returns the term of the first article that a text cites, such as 2条 for 《民法典》第二条, or "".
 func articleOf(text string) string {
-	for n := range numbers.All(FoldString(text)) {
+	for n := range numbers.All(fold.String(text)) {
 		if strings.HasSuffix(n.Term, "条") {
 			return n.Term
 		}

@@ -6,6 +6,8 @@ import (
 	"maps"
 	"slices"
 	"strings"
+
+	"github.com/fengqiao/fengqiao/search/fold"
 )
 
 // Like asks for documents whose case text resembles a text. Those that have
@@ -67,7 +69,7 @@ func (x *Index) Like(ctx context.Context, l Like) (out Resembling, err error) {
 // Shared lists what two texts have in common and few others have, the most
 // telling first: runs of the pairs of a resemblance.
 func (r Resembling) Shared(a, b string, limit int) []string {
-	folded, other := []rune(FoldString(a)), FoldString(b)
+	folded, other := []rune(fold.String(a)), fold.String(b)
 	worth := map[string]float64{}
 	for i := 0; i < len(folded); i++ {
 		sum, end := 0.0, i+1

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/fengqiao/fengqiao/search/fold"
 	"github.com/fengqiao/fengqiao/search/internal/numbers"
 )
 
@@ -23,7 +24,7 @@ func Mark(text, query string, alike bool) [][2]int {
 		spans = append(spans, merged(found)...)
 	}
 	if len(spans) == 0 && alike {
-		return append(spans, merged(j.findHints(FoldString(query)))...)
+		return append(spans, merged(j.findHints(fold.String(query)))...)
 	}
 	return spans
 }
@@ -49,6 +50,9 @@ func (j joined) findPhrase(p phrase) (spans [][2]int) {
 		if spans = j.find(p.text); len(spans) == 0 && strings.ContainsRune(j.text, placeholder) {
 			spans = j.find(withPlaceholders(p.text)...)
 		}
+		if len(spans) == 0 && fold.HasCode(p.text) && j.hasDivided(p.text) {
+			spans = joinAt(j.source, true).find(p.text)
+		}
 	}
 	if len(spans) > 0 && (len(p.pieces) != 1 || p.pieces[0].number == "") {
 		return spans
@@ -62,6 +66,13 @@ func (j joined) findPhrase(p phrase) (spans [][2]int) {
 		ofPieces = append(ofPieces, found...)
 	}
 	return append(spans, ofPieces...)
+}
+
+// hasDivided reports whether a phrase's code stands in the text in groups, or apart from the character before it.
+func (j joined) hasDivided(phrase string) bool {
+	return slices.ContainsFunc(termsOf(phrase), func(term string) bool {
+		return fold.HasCode(term) && (strings.Contains(j.text, term) || slices.Contains(fold.Codes(j.text), term))
+	})
 }
 
 // findPiece marks synonyms only in a text that lacks the typed word.

@@ -12,6 +12,7 @@ import (
 type parts struct {
 	Word
 	phrases []sought
+	joined  []sought // the same without the separators inside its codes, if it has any
 	article string   // The library entry that has it in its title ranks first.
 	names   []string // terms of persons, each of which is enough
 	numbers []string // spellings of a matter's number, each of which is enough
@@ -49,6 +50,11 @@ func partsOf(words []Word) (out []parts, exact bool) {
 			p.phrases, exact = append(p.phrases, s), exact && (s.literal && s.typed[0][0] == text || !s.literal && len(s.pieces) == 1)
 		}
 		slices.SortStableFunc(p.phrases, func(a, b sought) int { return longer(a.text, b.text) })
+		if joined := fold.JoinCodes(w.Text); joined != fold.String(w.Text) {
+			for _, text := range Phrases(joined) {
+				p.joined = append(p.joined, seek(phrase{text: text, literal: true}))
+			}
+		}
 		if len(p.phrases) == 1 && !strings.ContainsFunc(p.phrases[0].text, func(r rune) bool { return r < 'a' || r > 'z' }) {
 			p.names = []string{p.phrases[0].text}
 		}
@@ -66,7 +72,7 @@ func partsOf(words []Word) (out []parts, exact bool) {
 func textOf(words []Word) string {
 	texts := make([]string, len(words))
 	for i, w := range words {
-		texts[i] = FoldString(w.Text)
+		texts[i] = fold.String(w.Text)
 	}
 	return strings.Join(texts, " ")
 }
@@ -108,10 +114,15 @@ func (s *search) match(found []matched, words []parts) (total uint64, err error)
 
 // word finds what a person wrote between blanks: a matter's number, a personal number in full, or phrases that all stand in texts.
 func (m *matched) word(w parts) (hits set, err error) {
-	hits = m.hits
-	for _, p := range w.phrases {
-		if hits, err = m.phrase(p, hits); err != nil {
-			return nil, err
+	for _, phrases := range [][]sought{w.phrases, w.joined} {
+		having := m.hits
+		for _, p := range phrases {
+			if having, err = m.phrase(p, having); err != nil {
+				return nil, err
+			}
+		}
+		if len(phrases) > 0 {
+			hits = hits.with(having)
 		}
 	}
 	number, err := m.any(fieldNumber, w.numbers)

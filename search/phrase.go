@@ -26,7 +26,7 @@ type piece struct {
 
 // Phrases splits a query as Words does, but keeps sums and dates whole. Mark finds each of them in full or not at all.
 func Phrases(query string) (out []string) {
-	folded := FoldString(query)
+	folded := fold.String(query)
 	inNumber := make([]bool, len(folded))
 	for n := range numbers.All(folded) {
 		for i := n.Start; i < n.End; i++ {

@@ -8,6 +8,7 @@ import (
 	"sync"
 	"unicode/utf8"
 
+	"github.com/fengqiao/fengqiao/search/fold"
 	"github.com/fengqiao/fengqiao/search/internal/numbers"
 	"github.com/fengqiao/fengqiao/search/internal/synonyms"
 )
@@ -34,7 +35,7 @@ type links struct {
 
 func readLinks(table string) links {
 	l := links{to: map[string]string{}}
-	for line := range strings.Lines(FoldString(table)) {
+	for line := range strings.Lines(fold.String(table)) {
 		if words := strings.Fields(line); len(words) > 0 && words[0] != "#" {
 			l.to[words[0]] += strings.Join(words[1:], " ") + " "
 			l.longest = max(l.longest, len(words[0]))

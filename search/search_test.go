@@ -18,6 +18,8 @@ import (
 
 	index "github.com/blevesearch/bleve_index_api"
 	"pgregory.net/rapid"
+
+	"github.com/fengqiao/fengqiao/search/fold"
 )
 
 // list is a source over a slice.
@@ -321,8 +323,8 @@ func TestNothingIsMissed(t *testing.T) {
 		from := rapid.IntRange(0, len(source)-1).Draw(rt, "from")
 		to := rapid.IntRange(from+1, len(source)).Draw(rt, "to")
 		text := string(source[from:to])
-		cut := from > 0 && isWord(Fold(source[from-1])) && isWord(Fold(source[from])) ||
-			to < len(source) && isWord(Fold(source[to-1])) && isWord(Fold(source[to]))
+		cut := from > 0 && isWord(fold.Rune(source[from-1])) && isWord(fold.Rune(source[from])) ||
+			to < len(source) && isWord(fold.Rune(source[to-1])) && isWord(fold.Rune(source[to]))
 		if cut || len(Words(text)) == 0 {
 			return // signs alone, and parts of a run of letters, are not words
 		}
@@ -342,7 +344,7 @@ func TestNothingIsMissed(t *testing.T) {
 
 func TestFolding(t *testing.T) {
 	for in, want := range map[string]string{"ＡＢＣ　１２": "abc 12", "糾紛調解": "纠纷调解", "Ｘ": "x", "〔2026〕": "〔2026〕", "枫桥": "枫桥", "衞著瞭": "卫着了"} {
-		if got := FoldString(in); got != want {
+		if got := fold.String(in); got != want {
 			t.Errorf("%q folds to %q, want %q", in, got, want)
 		}
 	}
@@ -351,7 +353,7 @@ func TestFolding(t *testing.T) {
 func TestTermsOfWords(t *testing.T) {
 	for in, want := range map[string]string{"灯": "灯", "路灯": "路灯", "路灯亮": "路灯 灯亮", "哈哈哈": "哈哈", "ABC公司": "abc 公司", "A灯": "a 灯",
 		"第3组": "第 3 组", "": ""} {
-		if got := strings.Join(termsOf(FoldString(in)), " "); got != want {
+		if got := strings.Join(termsOf(fold.String(in)), " "); got != want {
 			t.Errorf("%q has the terms %q, want %q", in, got, want)
 		}
 	}

@@ -212,10 +212,14 @@ func SoughtNumber(s string) string {
 	if !ValidPhone(n) || n[0] != '0' {
 		return n
 	}
+	local := n[4:]
 	if n[1] <= '2' { // 010, 020 to 029
-		return n[3:]
+		local = n[3:]
 	}
-	return n[4:]
+	if len(local) < 7 || len(local) > 8 || local[0] == '0' { // It only looks like a landline, as the code of an invoice does.
+		return n
+	}
+	return local
 }
 
 // SplitNumbers takes ID cards and phones out of a free text, in the form of

@@ -3,6 +3,7 @@ package fold
 import (
 	"regexp"
 	"strings"
+	"unicode"
 )
 
 // numbered is the number of a matter: its year, and last its place in the year's series.
@@ -14,8 +15,8 @@ func NumberSpellings(typed string) []string {
 	const mostDigits = 6
 	spellings := []string{typed}
 	m := numbered.FindStringSubmatch(strings.Map(func(r rune) rune {
-		if r >= '０' && r <= '９' {
-			return r - '０' + '0'
+		if unicode.IsDigit(r) {
+			return Rune(r)
 		}
 		return r
 	}, strings.TrimSpace(typed)))

@@ -4,6 +4,7 @@ import (
 	"encoding/hex"
 	"fmt"
 	"slices"
+	"strings"
 	"unicode/utf8"
 
 	"github.com/fengqiao/fengqiao/node/api"
@@ -41,6 +42,9 @@ func (v *Viewer) Attached(def *domain.Definition, r *domain.Record, sight domain
 		read, err := v.Box.Files.Summary(r, f)
 		if err != nil {
 			return nil, err
+		}
+		if members := strings.Join(read.Members(), "、"); members != "" {
+			out = append(out, Passage{Class: domain.FullSight(def), Title: name, Text: members, File: true})
 		}
 		for _, n := range read.Printed() {
 			left -= len(read.Texts[n-1])

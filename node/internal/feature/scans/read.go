@@ -122,7 +122,7 @@ func (s *scans) noteReading(r *domain.Record, f domain.File) error {
 	for _, page := range summary.Texts {
 		text += len(page)
 	}
-	if text > 0 {
+	if text > 0 || len(summary.Files) > 0 {
 		if done && state == scan.StateRead {
 			err = s.app.Files.DropFormerText(f)
 		}

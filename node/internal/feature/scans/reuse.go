@@ -10,9 +10,12 @@ import (
 // recognised reports whether OCR has looked at a page.
 func recognised(p scan.Page) bool { return p.Problem == "" && (p.Width > 0 || len(p.Lines) > 0) }
 
-// reuse continues a reading with the pages that release 35a668dc has recognised, so that an upgrade
+// reuse continues a reading with the pages that an earlier release has recognised, so that an upgrade
 // does not repeat the OCR of an archive. It also returns how many pages the next turn should read.
 func reuse(former, reading scan.Reading, media string) (scan.Reading, int) {
+	if renewed, same := former.Renewed(); same {
+		return renewed, 0
+	}
 	if former.Version != 0 {
 		return reading, pagesInTurn
 	}

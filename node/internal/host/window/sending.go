@@ -111,11 +111,7 @@ func numberOf(typed string) string {
 		}
 		return -1
 	}, typed)
-	var n, check uint64
-	if len(digits) != 12 {
-		return ""
-	}
-	if _, err := fmt.Sscanf(digits[:10]+" "+digits[10:], "%d %d", &n, &check); err != nil || wire.CheckOf(n) != check {
+	if !wire.IsReceiptNumber(digits) {
 		return ""
 	}
 	return digits

@@ -36,7 +36,7 @@ const (
 	unknown     = "〓"
 )
 
-// Part is a piece of a file. Exactly one of Text, Data and Err is set.
+// Part is a piece of a file. One of Text, Data and Err is set, except for a nested file that has only its name.
 type Part struct {
 	Name    string // Name is the path inside archives, and empty for the file itself.
 	Text    string // Text has a line for each paragraph or row, and tabs between cells.
@@ -105,14 +105,17 @@ func (r *reader) nested(name string, load func() ([]byte, error)) {
 		r.skip(ErrTooLarge)
 		return
 	}
+	before := r.parts
 	data, err := load()
 	if err == nil && len(data) > 0 {
 		err = r.file(data)
 	}
-	r.flush()
-	if errors.Is(err, ErrUnknown) {
+	switch r.flush(); {
+	case errors.Is(err, ErrUnknown):
 		r.emit(Part{Data: data})
-	} else {
+	case err == nil && r.parts == before && name != "":
+		r.emit(Part{})
+	default:
 		r.skip(err)
 	}
 }

@@ -2,11 +2,14 @@ package scan
 
 import (
 	"regexp"
+	"slices"
 	"strings"
 	"unicode"
 
 	"golang.org/x/text/encoding/simplifiedchinese"
 	"golang.org/x/text/encoding/traditionalchinese"
+
+	"github.com/fengqiao/fengqiao/search/fold"
 )
 
 // quality is how far a text layer can be trusted.
@@ -40,7 +43,7 @@ func judge(text string) quality {
 	}
 	var before rune
 	for _, r := range text {
-		switch r = unified(r); {
+		switch r = fold.Ideograph(r); {
 		case unicode.IsDigit(r):
 			digits++
 		case unicode.Is(unicode.Han, r) && isCommon(r):
@@ -67,6 +70,31 @@ func judge(text string) quality {
 		return doubtful
 	}
 	return language
+}
+
+// isGarbled reports whether much of a page's exact text is private-use characters, which mean something only in the file's own font,
+// and OCR has not read the page instead. The bullets and boxes of Office's symbol fonts count once each.
+func (p Page) isGarbled() bool {
+	private, letters, symbols := 0, 0, map[rune]bool{}
+	for _, r := range p.Exact {
+		switch {
+		case r>>8 == 0xf0:
+			symbols[r] = true
+		case unicode.Is(unicode.Co, r):
+			private++
+		case unicode.IsLetter(r):
+			letters++
+		}
+	}
+	private += len(symbols)
+	return private >= 8 && 2*private > letters && len(p.Lines) == 0
+}
+
+// legible returns the words that stand between the private-use characters of a text.
+func legible(text string) string {
+	words := strings.FieldsFunc(text, func(r rune) bool { return unicode.Is(unicode.Co, r) })
+	isWord := func(r rune) bool { return unicode.In(r, unicode.L, unicode.N) }
+	return strings.Join(slices.DeleteFunc(words, func(w string) bool { return !strings.ContainsFunc(w, isWord) }), "…")
 }
 
 // isNeutral is true of white space, usual punctuation and signs, and the Latin letters that count by their words.

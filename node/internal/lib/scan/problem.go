@@ -43,7 +43,8 @@ const (
 
 var problemTexts = map[Problem]domain.Text{
 	Broken: {ZH: "文件已损坏或不完整，请重新扫描或另存后上传", EN: "The file is damaged or incomplete. Scan it or save it again."},
-	Locked: {ZH: "文件设了密码，请去掉密码后重新上传", EN: "The file needs a password. Attach it again without one."},
+	Locked: {ZH: "文件设了密码，或是受保护的工作簿。请去掉密码、撤销工作簿保护或另存为新的 XLSX 后上传",
+		EN: "The file needs a password, or is a protected workbook. Remove the password or the protection, or save it as a new XLSX."},
 	TooLarge: {ZH: "图像超过 5200 万像素，请用 200 至 300 dpi 重新扫描",
 		EN: "The image has more than 52 million pixels. Scan it again at 200 to 300 dpi."},
 	TooManyPages: {ZH: "只识别了前 500 页，其余请拆成另一个文件上传", EN: "Only the first 500 pages were read. Attach the rest as another file."},
@@ -70,8 +71,8 @@ var problemTexts = map[Problem]domain.Text{
 		EN: "Too many pages exceeded a limit, so the rest was not read. Attach it as smaller files."},
 	OfficeFeature: {ZH: "不能识别这种文档格式或其中嵌入的图形、对象，请另存为 PDF 后上传",
 		EN: "This kind of document, or a drawing or object in it, cannot be read. Attach it as PDF."},
-	Garbled: {ZH: "PDF 里的文字是乱码，请上传原文档，或打印后扫描",
-		EN: "The text in the PDF is scrambled. Attach the original document, or print and scan it."},
+	Garbled: {ZH: "文字是乱码，或用了只有文件自带字体才能显示的字，请上传原文档，或打印后扫描",
+		EN: "The text is scrambled, or only the file's own font can show it. Attach the original document, or print and scan it."},
 	PinnedFile: {ZH: "批注里夹带的附件没有识别，请从 PDF 中另存出来后单独上传",
 		EN: "A file inside a comment was not read. Save it from the PDF and attach it separately."},
 	NoPicture: {ZH: "这一页只有文字，版式请下载原文件查看", EN: "This page is only text. Download the file to see its layout."},

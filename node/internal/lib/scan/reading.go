@@ -8,7 +8,7 @@ import (
 )
 
 // Version is that of this reader. Raise it when files should be read again. A reading that was stored without one loads as 0.
-const Version = 1
+const Version = 2
 
 // Page is what was read on one page. In a format without pages, it is one picture or one stretch of text.
 // A page with a problem may still have exact text.
@@ -35,6 +35,15 @@ type Reading struct {
 
 // Done reports whether nothing is left to read.
 func (r Reading) Done() bool { return r.Problem != "" || r.Total > 0 && len(r.Pages) >= r.Total }
+
+// Renewed returns a finished reading of version 1 as one of this version, if reading the file again would change nothing.
+// Version 2 differs in the text of office files and in garbled pages, so an archive of scans needs no OCR again.
+func (r Reading) Renewed() (Reading, bool) {
+	differs := func(p Page) bool { return p.Exact != "" && !p.Visible || p.isGarbled() || p.Problem == NoWeights }
+	same := r.Version == 1 && r.Done() && !slices.ContainsFunc(r.Pages, differs)
+	r.Version = Version
+	return r, same
+}
 
 // State says how far a file can be searched.
 type State string

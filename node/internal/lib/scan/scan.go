@@ -67,6 +67,9 @@ func (l limits) carryOn(ctx context.Context, file []byte, r Reading, n int) (Rea
 			r.Problem = got.Page.Problem
 			break
 		}
+		if got.Page.Problem == "" && got.Page.isGarbled() {
+			got.Page.Problem, got.Page.Exact = Garbled, legible(got.Page.Exact)
+		}
 		r.Pages = append(r.Pages, got.Page)
 		r.Total, r.Next = len(r.Pages)+got.Rest, got.Next
 	}

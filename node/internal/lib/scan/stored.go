@@ -3,6 +3,8 @@ package scan
 import (
 	"encoding/json"
 	"io"
+	"maps"
+	"slices"
 )
 
 // A reading is stored as two JSON values. The first is its Summary, which is all that a search needs.
@@ -54,6 +56,9 @@ func (s Summary) Printed() (pages []int) {
 	}
 	return pages
 }
+
+// Members returns the sorted names of the files inside an archive, whether they could be read or not.
+func (s Summary) Members() []string { return slices.Compact(slices.Sorted(maps.Values(s.Files))) }
 
 // Write stores a reading of the named file.
 func (r Reading) Write(to io.Writer, file string) error {

@@ -5,7 +5,7 @@ import (
 	"unicode"
 	"unicode/utf8"
 
-	"golang.org/x/text/unicode/norm"
+	"github.com/fengqiao/fengqiao/search/fold"
 )
 
 // pageBytes is the most text on one page of a format that has no pages.
@@ -20,16 +20,8 @@ func tidy(text string) string {
 		case r != '\t' && unicode.IsControl(r), r == '\ufeff', r == '\ufffe', r == '\uffff':
 			return -1
 		}
-		return unified(r)
+		return fold.Ideograph(r)
 	}, strings.ReplaceAll(text, "\r\n", "\n")))
-}
-
-// unified returns the character for a radical of the same shape, which browsers write into a PDF in its place.
-func unified(r rune) rune {
-	if unicode.Is(unicode.Radical, r) {
-		r, _ = utf8.DecodeRuneInString(norm.NFKC.String(string(r)))
-	}
-	return r
 }
 
 // paginate cuts a text into pages, where a word is least likely to be split.

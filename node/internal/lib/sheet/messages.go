@@ -68,8 +68,8 @@ func errOldExcel() *FileError {
 }
 
 func errPassword() *FileError {
-	return refuse("password", "这个工作簿设了打开密码。请打开后去掉密码、另存为 .xlsx 再导入",
-		"The workbook is protected by a password. Open it, remove the password, save it as .xlsx and import that.")
+	return refuse("password", "这个工作簿设了打开密码或受保护。请打开后去掉密码或撤销保护、另存为 .xlsx 再导入",
+		"The workbook has a password or is protected. Open it, remove the password or the protection, save it as .xlsx and import that.")
 }
 
 func errHTML() *FileError {

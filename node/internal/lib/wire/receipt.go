@@ -4,6 +4,7 @@ import (
 	"crypto/sha256"
 	"encoding/binary"
 	"fmt"
+	"strconv"
 
 	"github.com/fengqiao/fengqiao/node/internal/lib/seal"
 )
@@ -26,6 +27,12 @@ func ReceiptPart(random []byte, purpose string) []byte {
 
 // CheckOf are the last two digits of a number, which find a slip (ISO 7064, 97-10).
 func CheckOf(n uint64) uint64 { return 98 - n*100%97 }
+
+// IsReceiptNumber reports whether a text is twelve digits with the right check digits.
+func IsReceiptNumber(s string) bool {
+	n, err := strconv.ParseUint(s, 10, 64)
+	return err == nil && len(s) == 12 && CheckOf(n/100) == n%100
+}
 
 // Key opens the answer. stretch makes guessing dear.
 func (r Receipt) Key(stretch func(secret string, salt []byte) [32]byte) seal.Key {

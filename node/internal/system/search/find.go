@@ -17,7 +17,9 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/core/policy"
 	"github.com/fengqiao/fengqiao/node/internal/core/view"
 	"github.com/fengqiao/fengqiao/node/internal/lib/errs"
+	"github.com/fengqiao/fengqiao/node/internal/lib/wire"
 	"github.com/fengqiao/fengqiao/node/internal/model/facets"
+	"github.com/fengqiao/fengqiao/search/fold"
 )
 
 // Finder is the index, which the composition root connects; the service
@@ -193,10 +195,13 @@ func (b *Search) newSearch(c policy.Caller, q SearchQuery) (s *searching, err er
 		return nil, errs.ErrBehind
 	}
 	s = &searching{viewer: b.viewer(c), q: q}
-	s.split()
 	if err := view.NoteSearch(s.viewer.Viewer, "", q.Text); err != nil {
 		return nil, err
 	}
+	if s.q.Text, err = s.numberForID(q.Text); err != nil {
+		return nil, err
+	}
+	s.split()
 	s.archive, err = s.ReadsArchive()
 	return s, err
 }
@@ -346,13 +351,12 @@ func (b *Search) pending(ctx context.Context, head uint64) (ids []string, few bo
 	return ids, !b.Finder.Status().Rebuilding, nil
 }
 
-// split makes words of the text. What may be an ID card or a phone is also
-// looked for by its keyed hash.
+// split makes words of the text. What may be an ID card, a phone or a receipt's number is also looked for by its keyed hash.
 func (s *searching) split() {
-	for _, text := range strings.Fields(domain.JoinNumbers(s.q.Text)) {
-		w := FinderWord{Text: text}
-		_, hashed := domain.SplitNumbers(text) // What the index holds as a hash must be looked up as one.
-		if n := domain.NormalNumber(text); domain.ValidIDCard(n) || domain.ValidCreditCode(n) || slices.Contains(hashed, n) ||
+	for _, text := range fold.Fields(domain.JoinNumbers(s.q.Text)) {
+		w, n := FinderWord{Text: text}, domain.NormalNumber(text)
+		_, hashed := domain.SplitNumbers(n) // What the index holds as a hash must be looked up as one.
+		if domain.ValidIDCard(n) || domain.ValidCreditCode(n) || wire.IsReceiptNumber(n) || slices.Contains(hashed, domain.SoughtNumber(n)) ||
 			len(n) >= minPhone && domain.ValidPhone(domain.NormalPhone(text)) {
 			w.Hash = s.Box.numberHash(domain.SoughtNumber(text))
 		} else if end, ok := askedEnd(text); ok {

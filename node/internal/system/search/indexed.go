@@ -108,11 +108,7 @@ func (v *viewer) searchText(r *domain.Record) (SearchText, error) {
 	if isDigest(def) {
 		out.Scope = []string{records.DigestTerm(r.Custodian)}
 	}
-	for _, n := range append([]string{r.Number}, records.OtherNumbers(r)...) {
-		if n != "" {
-			out.Numbers = append(out.Numbers, n)
-		}
-	}
+	out.Numbers = printedNumbers(r)
 	sight := domain.SightTeam
 	if !v.Box.Views.MayUnseal(r) || records.IsUnconfirmedDigest(r) {
 		sight = domain.SightSummary
@@ -123,8 +119,8 @@ func (v *viewer) searchText(r *domain.Record) (SearchText, error) {
 	}
 	var texts [len(out.Texts)]strings.Builder
 	for _, p := range passages {
-		rest, _ := domain.SplitNumbers(p.Text)
-		texts[p.Class-domain.SightSummary].WriteString(rest + betweenPassages)
+		rest, codes, _ := splitNumbers(p.Text)
+		texts[p.Class-domain.SightSummary].WriteString(rest + betweenPassages + codes + betweenPassages)
 		if p.Name {
 			out.Names = append(out.Names, p.Text)
 		}
@@ -137,7 +133,7 @@ func (v *viewer) searchText(r *domain.Record) (SearchText, error) {
 			out.Title, _ = domain.SplitNumbers(passages[at].Text)
 		}
 	}
-	for _, n := range withEnds(numbers) {
+	for _, n := range numbers {
 		out.Hashes = append(out.Hashes, v.Box.numberHash(n))
 	}
 	return out, nil
@@ -147,13 +143,12 @@ func (v *viewer) searchText(r *domain.Record) (SearchText, error) {
 // and phones that it has, if they may know of these.
 func (v *viewer) passages(f lookup.Found) ([]view.Passage, []string, error) {
 	out, numbers, err := v.read(f.Def, f.Record, f.Sight)
-	if f.Sight >= domain.SightTeam {
-		return out, numbers, err
+	if f.Sight < domain.SightTeam {
+		for i := range out {
+			out[i].Text = domain.MaskText(out[i].Text)
+		}
 	}
-	for i := range out {
-		out[i].Text = domain.MaskText(out[i].Text)
-	}
-	return out, nil, err
+	return out, numbers, err
 }
 
 // read opens what a sight reads of a record: its number and coded heading,
@@ -167,6 +162,9 @@ func (v *viewer) read(def *domain.Definition, r *domain.Record, sight domain.Sig
 		in := v.Box.viewer(c)
 		text := strings.Join(slices.Concat([]string{r.Number}, records.OtherNumbers(r), []string{in.Heading(def, r)}, v.FormerNames(def, r)), " ")
 		out = append(out, view.Passage{Class: domain.SightSummary, Title: title, Text: strings.TrimSpace(text)})
+	}
+	for _, number := range paperNumbers(r) {
+		out = append(out, view.Passage{Class: domain.SightSummary, Title: v.Say("文书或卷宗编号", "Number of a paper or dossier"), Text: number})
 	}
 	if sight < domain.SightText {
 		return out, nil, nil
@@ -215,17 +213,18 @@ func (v *viewer) read(def *domain.Definition, r *domain.Record, sight domain.Sig
 		return nil, nil, err
 	}
 	out = slices.Concat(out, v.sumsAndDates(def, r), notes, attached)
-	if sight >= domain.SightTeam {
-		for i, p := range out {
-			rest, found := domain.SplitNumbers(p.Text)
-			numbers = append(numbers, found...)
-			if p.File { // its numbers are seen by opening it, which is logged
-				out[i].Text, out[i].Numbers = rest, found
-			}
+	if sight < domain.SightTeam {
+		return out, nil, nil
+	}
+	for i, p := range out {
+		rest, _, found := splitNumbers(p.Text)
+		numbers = append(numbers, found...)
+		if p.File { // its numbers are seen by opening it, which is logged
+			out[i].Text, out[i].Numbers = rest, found
 		}
 	}
-	slices.Sort(numbers)
-	return out, slices.Compact(numbers), nil
+	receipts, err := v.receiptNumbers(r)
+	return out, slices.Compact(slices.Sorted(slices.Values(append(withEnds(numbers), receipts...)))), err
 }
 
 // sumsAndDates returns a record's open fields of money and dates, so that they find it even if no text repeats them.

@@ -11,7 +11,6 @@ import (
 	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/core/lookup"
-	"github.com/fengqiao/fengqiao/node/internal/core/records"
 	"github.com/fengqiao/fengqiao/node/internal/core/view"
 	"github.com/fengqiao/fengqiao/node/internal/lib/errs"
 	"github.com/fengqiao/fengqiao/search/fold"
@@ -110,7 +109,7 @@ func wholeText(passages []view.Passage) string {
 
 // hasNumber reports whether a word is one of a record's ID cards or telephones, or the end of a telephone.
 func (s *searching) hasNumber(m match, w FinderWord) bool {
-	return w.Hash != "" && slices.ContainsFunc(withEnds(m.numbers), func(n string) bool { return s.Box.numberHash(n) == w.Hash })
+	return w.Hash != "" && slices.ContainsFunc(m.numbers, func(n string) bool { return s.Box.numberHash(n) == w.Hash })
 }
 
 // mark finds what matches in a passage. A name that is written otherwise
@@ -126,14 +125,17 @@ func (s *searching) mark(p view.Passage) [][2]int {
 
 // contains reports whether a text has every phrase of a word, as typed or in other words.
 func (s *searching) contains(text, word string) bool {
-	return !slices.ContainsFunc(s.Box.Finder.Words(word), func(phrase string) bool { return len(s.Box.Finder.Mark(text, phrase, false)) == 0 })
+	lacks := func(phrase string) bool { return len(s.Box.Finder.Mark(text, phrase, false)) == 0 }
+	return slices.ContainsFunc(slices.Compact([]string{fold.String(word), fold.JoinCodes(word)}), func(spelling string) bool {
+		return !slices.ContainsFunc(s.Box.Finder.Words(spelling), lacks)
+	})
 }
 
 // isNumber: the word is the matter's number or parts of it in their order,
 // however the brackets are written: 枫人调0012 of 枫人调〔2026〕0012号.
 func (s *searching) isNumber(r *domain.Record, word string) bool {
 	parts := numberParts.FindAllString(fold.Compact(word), -1)
-	return slices.ContainsFunc(append([]string{r.Number}, records.OtherNumbers(r)...), func(n string) bool {
+	return slices.ContainsFunc(printedNumbers(r), func(n string) bool {
 		rest := fold.Compact(n)
 		for _, part := range parts {
 			at := strings.Index(rest, part)

@@ -80,7 +80,7 @@ func (s *searching) scanSnippet(m match) (best api.Snippet, found bool) {
 		}
 		typed := ""
 		for _, w := range s.words {
-			if s.hasNumber(match{numbers: p.Numbers}, w) {
+			if s.hasNumber(match{numbers: withEnds(p.Numbers)}, w) {
 				words[w.Text], typed = true, w.Text
 			}
 		}
