@@ -102,19 +102,9 @@ export default async function ({ data, port, password, context, test }) {
 
   await test('sums say whom they lack, and every figure opens its matters', async () => {
     await press('切断线路')
-    const officer = await person(county, 'officer', '/app/overview')
-    await until(
-      'the page names who is cut off',
-      async () =>
-        /店口镇 已断网/.test(
-          await officer
-            .locator('.gaps')
-            .first()
-            .innerText()
-            .catch(() => ''),
-        ),
-      slow,
-    )
+    const officer = await person(county, 'officer', '/app/brief')
+    const cutOff = officer.locator('.places tr', { hasText: /店口镇.*失联/s })
+    await until('the page names who is cut off', () => cutOff.count(), slow)
     const wall = await person(county, 'duty', '/app')
     await wall.goto(county + '/wall')
     await until('the wall does too', async () => /店口镇 已断网/.test(await wall.locator('.bar.silent').innerText().catch(() => '')), slow)
@@ -139,11 +129,12 @@ export default async function ({ data, port, password, context, test }) {
     await assertLegible({ url: county, context }, 'county', { ready: '.bar.silent' })
     await assertLegible({ url: county, context }, 'storm', { ready: '.warnings', change: wholeCountyInAStorm })
     await press('恢复线路')
-    await until('all are heard again', async () => !(await officer.locator('.gaps').count()), slow)
-    const figure = officer.locator('tr', { hasText: '店口镇' }).locator('td').nth(2).locator('a')
+    await until('all are heard again', async () => !(await cutOff.count()), slow)
+    await officer.reload()
+    const figure = officer.getByRole('button', { name: /^店口镇 在办/ })
     const open = Number(await figure.innerText())
     await figure.click()
-    await until('as many matters as the figure says', async () => (await officer.locator('.total').innerText()).includes(`共 ${open} 件`))
+    await officer.locator('dialog[open]').getByText(`共 ${open > 50 ? '50+' : open} 件`).first().waitFor()
     await Promise.all([officer.context().close(), wall.context().close()])
   })
 

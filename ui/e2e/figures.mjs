@@ -5,7 +5,7 @@ export default async function ({ context, signIn, test }) {
   const press = (within, name) => within.getByRole('button', { name, exact: true }).click()
 
   await test('a leader goes from a figure to its matters on the phone, and supervises several', async () => {
-    const p = await signIn(await context({ viewport: { width: 390, height: 844 } }), 'leader', '/m#leader')
+    const p = await signIn(await context({ viewport: { width: 390, height: 844 } }), 'leader', '/m#brief')
     const late = p.locator('.tile', { hasText: '超期在办' })
     const counted = Number(await late.locator('b').innerText())
     assert(await p.evaluate(() => document.documentElement.scrollWidth <= innerWidth), 'the page is wider than the phone')

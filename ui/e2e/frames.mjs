@@ -167,10 +167,10 @@ const ms = (list) => `${Math.round(median(list))} ms`
 
 export async function leader({ launch, url, report }) {
   const browser = await launch()
-  for (const path of ['/app/leader', '/m#leader']) {
+  for (const path of ['/app/brief', '/m#brief']) {
     const largest = []
     for (let i = 0; i < 3; i++) {
-      const seen = await opened(browser, url, 4, path, '.glance svg')
+      const seen = await opened(browser, url, 4, path, '.brief .summary')
       largest.push(seen.largest)
       await seen.page.context().close()
     }

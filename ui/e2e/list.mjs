@@ -130,7 +130,7 @@ export default async function ({ url, context, signIn, test }) {
   })
 
   await test('the matters behind a figure are sorted, exported and printed', async () => {
-    const p = await signIn(await context({ viewport: { width: 1366, height: 768 } }), 'leader', '/app/leader')
+    const p = await signIn(await context({ viewport: { width: 1366, height: 768 } }), 'leader', '/app/brief')
     await p.locator('.tile', { hasText: '超期在办' }).click()
     const dialog = p.locator('dialog[open]')
     await dialog.getByRole('button', { name: '列' }).click()

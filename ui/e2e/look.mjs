@@ -9,7 +9,7 @@ const axe = readFileSync(createRequire(import.meta.url).resolve('axe-core/axe.mi
 const pages = [
   ['duty', [
     '/app', '/app/new', '/app/decisions', '/app/records', '/app/records?show=map', '/app/records?view=tickets', '/app/contacts',
-    '/app/registers', '/app/overview', '/app/reports', '/app/leader', '/app/analysis', '/app/assessment', '/app/rewards', '/app/duty',
+    '/app/registers', '/app/reports', '/app/brief', '/app/assessment', '/app/rewards', '/app/duty',
     '/app/duty/now', '/app/duty/roster', '/app/duty/timeline', '/app/rounds', '/app/callouts', '/app/import', '/app/window',
     '/app/account', '/app/admin/health', '/app/modules',
   ]],
@@ -31,7 +31,7 @@ const inField = [['#report', '.report'], ['#map', '.map canvas'], ['#book', 'a[h
 
 // The parts that all pages are made of are looked at in the dark theme too.
 const dark = [
-  '/app/leader',
+  '/app/brief',
   '/app',
   '/app/new',
   '/app/records',

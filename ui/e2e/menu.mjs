@@ -7,7 +7,7 @@ import { look, picture } from './picture.mjs'
 import { enrol } from './signin.mjs'
 
 const desk = '工作台 事项 值班应急 巡查排查 通讯录和台账 统计考核'
-const leader = '总览 待我审批 事项 值班应急 统计考核 通讯录和台账'
+const leader = '简报 待我审批 事项 值班应急 统计考核 通讯录和台账'
 const village = '工作台 本村事项 巡查排查 通讯录和台账 考核奖补'
 const station = '工作台 本单位事项 巡查排查 通讯录和台账 本单位考核'
 const menus = {
@@ -24,8 +24,9 @@ const alike = ['duty2', 'mayor', 'police', 'safety', 'judge']
 /** The addresses of earlier releases that a duty officer may have bookmarked, and where those that moved lead. */
 const oldAddresses = [
   '/new', '/new/mediation', '/decisions', '/records', '/duty', '/duty/now', '/duty/timeline', '/import', '/registers', '/callouts',
-  '/rounds', '/window', '/systems', '/leader', '/overview', '/analysis', '/reports', '/assessment', '/rewards', '/account',
+  '/rounds', '/window', '/systems', '/reports', '/assessment', '/rewards', '/account',
   '/admin/displays', '/admin/county', '/admin/health', ['/search?kind=event', '/records?kind=event'], ['/map', '/records?show=map'],
+  ['/leader', '/brief'], ['/overview', '/brief'], ['/analysis', '/brief'],
 ]
 
 const go = (p, to) => p.evaluate((path) => document.getElementById('app').__vue_app__.config.globalProperties.$router.push(path), to)
@@ -99,7 +100,7 @@ export default async function ({ root, port, context, signIn, test, logins }) {
     await foundAlone(p, box, `http://127.0.0.1:${port + 20}`)
     const entries = async () => (await p.locator('.side nav a .grow, .side .foot a:not(.view)').allInnerTexts()).join(' ')
     assert((await entries()) === '工作台 事项 值班应急 通讯录 统计考核 设置', await entries())
-    const next = { '/': '登记一件', '/records': '导入旧台账', '/contacts': '导入村、站所和人员', '/duty/roster': '导入值班表', '/leader': '登记一件' }
+    const next = { '/': '登记一件', '/records': '导入旧台账', '/contacts': '导入村、站所和人员', '/duty/roster': '导入值班表', '/brief': '登记一件' }
     for (const [path, name] of Object.entries(next)) {
       await go(p, path)
       await p.locator('#page .empty').getByRole('link', { name }).waitFor()

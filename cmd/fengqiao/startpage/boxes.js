@@ -17,8 +17,8 @@ function as(box, username, page) {
 /** @type {(boxes: Box[], portal?: string) => HTMLElement[]} */
 export function views([county, home], portal) {
   const all = /** @type {const} */ ([
-    ['wall', home.url + home.wall], ['duty', as(home, 'duty', '/app')], ['officer', as(county, 'officer', '/app/overview')],
-    ['leader', as(home, 'leader', '/app/leader')], ['mediator', as(home, 'mediator', '/app')], ['grid', as(home, 'grid', '/m')],
+    ['wall', home.url + home.wall], ['duty', as(home, 'duty', '/app')], ['officer', as(county, 'officer', '/app/brief')],
+    ['leader', as(home, 'leader', '/app/brief')], ['mediator', as(home, 'mediator', '/app')], ['grid', as(home, 'grid', '/m')],
     ['portal', portal], ['manual', `${home.url}/manual/${languageTag()}`],
   ])
   const links = all.map(([id, address]) => address && link(address, {}, el('b', {}, t(id)), el('small', {}, t(`${id}Does`))))

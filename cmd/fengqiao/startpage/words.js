@@ -38,7 +38,7 @@ export const words = /** @satisfies {Record<string, [string, string]>} */ ({
   officer: ['县中心人员', 'County officer'],
   officerDoes: ['各镇情况，一次催办几件', 'Oversees all townships'],
   leader: ['分管领导', 'Township leader'],
-  leaderDoes: ['本镇各村情况', 'Sees how the villages are doing'],
+  leaderDoes: ['周一例会的简报', 'Reads the Monday brief'],
   mediator: ['调解员', 'Mediator'],
   mediatorDoes: ['案件、卷宗和文书', 'Settles disputes and keeps their files'],
   grid: ['网格员（手机）', 'Grid member (phone)'],

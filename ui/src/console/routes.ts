@@ -15,6 +15,7 @@ const routeOf = (page: Page): RouteRecordRaw => ({
 export const routes: RouteRecordRaw[] = [
   { path: '/', alias: '/workbench', component: WorkbenchView, meta: { page: workbenchPage } },
   ...[...ownPages, ...pages].map(routeOf),
+  ...['/leader', '/overview', '/analysis'].map((path) => ({ path, redirect: '/brief' })),
   { path: '/search', redirect: (to) => ({ path: '/records', query: to.query }) },
   { path: '/map', redirect: (to) => ({ path: '/records', query: { ...to.query, show: 'map' } }) },
   { path: '/:rest(.*)', redirect: '/' },

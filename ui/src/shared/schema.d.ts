@@ -1048,6 +1048,134 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/brief": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * The brief of a period: a day of its week, 2026-11, 2026-Q4 or 2026, or week, month, quarter or year for the last one
+         * @description The brief of a period: a day of its week, 2026-11, 2026-Q4 or 2026, or week, month, quarter or year for the last one. For duty_officer, leader, county_officer.
+         */
+        get: operations["getBrief"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/brief/decisions": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Make a supervised event of what a meeting decided
+         * @description Make a supervised event of what a meeting decided. For duty_officer, leader, county_officer.
+         */
+        post: operations["createDecision"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/brief/docx": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * The brief of a period: a day of its week, 2026-11, 2026-Q4 or 2026, or week, month, quarter or year for the last one, as docx
+         * @description The brief of a period: a day of its week, 2026-11, 2026-Q4 or 2026, or week, month, quarter or year for the last one, as docx. For duty_officer, leader, county_officer.
+         */
+        get: operations["getBriefDocx"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/brief/paper": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * The brief of a period: a day of its week, 2026-11, 2026-Q4 or 2026, or week, month, quarter or year for the last one, as paper
+         * @description The brief of a period: a day of its week, 2026-11, 2026-Q4 or 2026, or week, month, quarter or year for the last one, as paper. For duty_officer, leader, county_officer.
+         */
+        get: operations["getBriefPaper"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/brief/remarks": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * The remarks on the brief of a period
+         * @description The remarks on the brief of a period. For duty_officer, leader, county_officer.
+         */
+        get: operations["getBriefRemarks"];
+        /**
+         * Replace the remarks on the brief of a period
+         * @description Replace the remarks on the brief of a period. For duty_officer, leader, county_officer.
+         */
+        put: operations["setBriefRemarks"];
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/brief/wall": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        /**
+         * Let the command room's wall show the words of last week's brief for four hours
+         * @description Let the command room's wall show the words of last week's brief for four hours. For duty_officer, leader, county_officer.
+         */
+        put: operations["releaseBrief"];
+        post?: never;
+        /**
+         * Take the words of the brief off the wall
+         * @description Take the words of the brief off the wall. For duty_officer, leader, county_officer.
+         */
+        delete: operations["withdrawBrief"];
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/calendar": {
         parameters: {
             query?: never;
@@ -6308,6 +6436,26 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/wall/brief": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * Last week's brief for the meeting layout; its words and names only for the command room, once the desk has released them
+         * @description Last week's brief for the meeting layout; its words and names only for the command room, once the desk has released them. For duty_officer, leader, system_admin.
+         */
+        get: operations["getWallBrief"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/wall/cameras": {
         parameters: {
             query?: never;
@@ -7110,6 +7258,79 @@ export interface components {
         BreakGlass: {
             code: string;
             name: string;
+        };
+        Brief: {
+            channels: components["schemas"]["BriefFigure"][];
+            difficult: components["schemas"]["BriefList"];
+            overdue: components["schemas"]["BriefList"];
+            own: boolean;
+            period: components["schemas"]["BriefPeriod"];
+            places: components["schemas"]["BriefPlace"][];
+            rates: components["schemas"]["BriefFigure"][];
+            recurring: components["schemas"]["FigureValue"][];
+            remarks: string;
+            scope: components["schemas"]["FigureScope"];
+            summary: string[];
+            supervised: components["schemas"]["BriefList"];
+            topics: components["schemas"]["BriefFigure"][];
+            totals: components["schemas"]["BriefFigure"][];
+            wall?: components["schemas"]["BriefOnWall"];
+        };
+        BriefDecided: {
+            dispatched: boolean;
+            id: string;
+        };
+        BriefDecision: {
+            limit: string;
+            text: string;
+            unit?: string;
+        };
+        BriefFigure: {
+            before?: components["schemas"]["FigureValue"];
+            now: components["schemas"]["FigureValue"];
+        };
+        BriefList: {
+            items: components["schemas"]["BriefMatter"][];
+            rows?: string;
+            total: number;
+        };
+        BriefMatter: {
+            demand?: string;
+            id: string;
+            leader?: string;
+            number?: string;
+            place?: string;
+            state: string;
+            title?: string;
+            tone?: string;
+            topic?: string;
+            type: string;
+            unit: string;
+        };
+        BriefOnWall: {
+            seen: string;
+            until?: number;
+            waiting: number;
+        };
+        BriefPeriod: {
+            before: string;
+            earlier: string;
+            id: string;
+            later?: string;
+            span: string;
+            title: string;
+        };
+        BriefPlace: {
+            code: string;
+            figures: components["schemas"]["FigureValue"][];
+            name: string;
+            unknown?: boolean;
+        };
+        BriefRelease: {
+            seen: string;
+        };
+        BriefRemarks: {
+            text: string;
         };
         Brought: {
             entered: number;
@@ -11050,6 +11271,27 @@ export interface components {
             tried?: number;
             version?: string;
         };
+        WallBrief: {
+            before: string;
+            channels: components["schemas"]["WallBriefFigure"][];
+            difficult: components["schemas"]["BriefList"];
+            overdue: components["schemas"]["BriefList"];
+            period: string;
+            rates: components["schemas"]["WallBriefFigure"][];
+            recurring: components["schemas"]["WallBriefFigure"][];
+            remarks: string;
+            summary: string[];
+            supervised: components["schemas"]["BriefList"];
+            topics: components["schemas"]["WallBriefFigure"][];
+            totals: components["schemas"]["WallBriefFigure"][];
+        };
+        WallBriefFigure: {
+            before?: string;
+            code: string;
+            n: number;
+            text: string;
+            title: string;
+        };
         WallCamera: {
             distance: number;
             id: string;
@@ -13863,6 +14105,327 @@ export interface operations {
                     "application/json": components["schemas"]["Box"];
                 };
             };
+            503: components["responses"]["503"];
+            /** @description Problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    getBrief: {
+        parameters: {
+            query?: {
+                of?: string;
+                period?: string;
+            };
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Brief"];
+                };
+            };
+            401: components["responses"]["401"];
+            403: components["responses"]["403"];
+            422: components["responses"]["422"];
+            503: components["responses"]["503"];
+            /** @description Problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    createDecision: {
+        parameters: {
+            query?: never;
+            header: {
+                "Idempotency-Key": string;
+                "X-CSRF-Token": string;
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["BriefDecision"];
+            };
+        };
+        responses: {
+            /** @description Created */
+            201: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["BriefDecided"];
+                };
+            };
+            400: components["responses"]["400"];
+            401: components["responses"]["401"];
+            403: components["responses"]["403"];
+            409: components["responses"]["409"];
+            413: components["responses"]["413"];
+            422: components["responses"]["422"];
+            429: components["responses"]["429"];
+            503: components["responses"]["503"];
+            /** @description Problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    getBriefDocx: {
+        parameters: {
+            query?: {
+                of?: string;
+                period?: string;
+            };
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/vnd.openxmlformats-officedocument.wordprocessingml.document": string;
+                };
+            };
+            401: components["responses"]["401"];
+            403: components["responses"]["403"];
+            422: components["responses"]["422"];
+            503: components["responses"]["503"];
+            /** @description Problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    getBriefPaper: {
+        parameters: {
+            query?: {
+                of?: string;
+                period?: string;
+            };
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "text/html": string;
+                };
+            };
+            401: components["responses"]["401"];
+            403: components["responses"]["403"];
+            422: components["responses"]["422"];
+            503: components["responses"]["503"];
+            /** @description Problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    getBriefRemarks: {
+        parameters: {
+            query?: {
+                period?: string;
+            };
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    /** @description The version to send as If-Match. */
+                    ETag?: string;
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["BriefRemarks"];
+                };
+            };
+            401: components["responses"]["401"];
+            403: components["responses"]["403"];
+            422: components["responses"]["422"];
+            503: components["responses"]["503"];
+            /** @description Problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    setBriefRemarks: {
+        parameters: {
+            query?: {
+                period?: string;
+            };
+            header: {
+                "Idempotency-Key": string;
+                "X-CSRF-Token": string;
+                /** @description The version on which the change is based: the ETag of a read, or the version of an item in a list. If it is out of date, nothing is saved and the answer is 409 changed_meanwhile. Without it nothing is checked. */
+                "If-Match"?: string;
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["BriefRemarks"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    /** @description The version to send as If-Match. */
+                    ETag?: string;
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["BriefRemarks"];
+                };
+            };
+            400: components["responses"]["400"];
+            401: components["responses"]["401"];
+            403: components["responses"]["403"];
+            409: components["responses"]["409"];
+            413: components["responses"]["413"];
+            422: components["responses"]["422"];
+            429: components["responses"]["429"];
+            503: components["responses"]["503"];
+            /** @description Problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    releaseBrief: {
+        parameters: {
+            query?: never;
+            header: {
+                "Idempotency-Key": string;
+                "X-CSRF-Token": string;
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["BriefRelease"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["BriefOnWall"];
+                };
+            };
+            400: components["responses"]["400"];
+            401: components["responses"]["401"];
+            403: components["responses"]["403"];
+            409: components["responses"]["409"];
+            413: components["responses"]["413"];
+            422: components["responses"]["422"];
+            429: components["responses"]["429"];
+            503: components["responses"]["503"];
+            /** @description Problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    withdrawBrief: {
+        parameters: {
+            query?: never;
+            header: {
+                "Idempotency-Key": string;
+                "X-CSRF-Token": string;
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description No Content */
+            204: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+            400: components["responses"]["400"];
+            401: components["responses"]["401"];
+            403: components["responses"]["403"];
+            409: components["responses"]["409"];
+            413: components["responses"]["413"];
+            422: components["responses"]["422"];
+            429: components["responses"]["429"];
             503: components["responses"]["503"];
             /** @description Problem */
             default: {
@@ -25958,6 +26521,41 @@ export interface operations {
             413: components["responses"]["413"];
             422: components["responses"]["422"];
             429: components["responses"]["429"];
+            503: components["responses"]["503"];
+            /** @description Problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    getWallBrief: {
+        parameters: {
+            query?: {
+                room?: boolean;
+            };
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["WallBrief"];
+                };
+            };
+            401: components["responses"]["401"];
+            403: components["responses"]["403"];
+            422: components["responses"]["422"];
             503: components["responses"]["503"];
             /** @description Problem */
             default: {

@@ -10,6 +10,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
 	"github.com/fengqiao/fengqiao/node/internal/lib/clock"
 	"github.com/fengqiao/fengqiao/node/internal/lib/report"
+	"github.com/fengqiao/fengqiao/node/internal/lib/topic"
 )
 
 // Facts are what one matter adds to the figures: codes and times, nothing of a citizen.
@@ -58,6 +59,10 @@ func (x *Facts) Codes(m *Mark, by By) []string {
 		code = x.Source
 	case ByStatistics:
 		code = x.Statistics
+	case ByVillageTopic:
+		if x.Kind == records.KindEvent && x.Village != "" && x.Topic != "" && x.Topic != topic.Other {
+			code = x.Village + "/" + x.Topic
+		}
 	}
 	return []string{code}
 }
@@ -166,6 +171,9 @@ func (f *Figure) Concerns(kind string) bool {
 
 func (m *Matter) fits(f *Figure) bool {
 	if !f.Concerns(m.Def.ID) || f.of != nil && !m.fits(f.of) || f.Filed && !records.ImportedClosed(m.Def, m.Record) {
+		return false
+	}
+	if f.Supervised && !slices.ContainsFunc(m.Appended, records.DemandsAnswer) {
 		return false
 	}
 	if f.Where != nil {

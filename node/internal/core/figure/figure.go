@@ -47,6 +47,8 @@ type Count struct {
 	Sum    string            `yaml:"sum"`    // a field that is added up in place of one for each
 	Who    string            `yaml:"who"`    // the unit: handler, or reporter
 	By     []By              `yaml:"by"`
+
+	Supervised bool `yaml:"supervised"` // only matters with a card that demanded an answer
 }
 
 // Which way a figure is better.
@@ -97,10 +99,12 @@ const (
 	ByPerson     By = "person" // of the staff
 	BySource     By = "source"
 	ByStatistics By = "statistics"
+	// ByVillageTopic has codes such as 330681117201/lamp. It is empty for other kinds than events, and where either half is not known.
+	ByVillageTopic By = "village_topic"
 )
 
 // Parts are all of them.
-var Parts = []By{ByUnit, ByVillage, ByGrid, ByType, ByTopic, BySpot, ByHour, ByPerson, BySource, ByStatistics}
+var Parts = []By{ByUnit, ByVillage, ByGrid, ByType, ByTopic, BySpot, ByHour, ByPerson, BySource, ByStatistics, ByVillageTopic}
 
 // IsRate tells a rate from a count.
 func (f *Figure) IsRate() bool { return f.Whole != "" }

@@ -6,7 +6,7 @@ figures:
     says: {zh: 登记的事项；导入的按其发生日期, en: Matters that were entered; imported ones on their own day}
     at: reported
     who: reporter
-    by: [village, grid, type, topic, spot]
+    by: [village, grid, type, topic, spot, source, village_topic]
   - id: happened
     title: {zh: 发生时段, en: When it happens}
     says: {zh: 按发生时间，未填的按登记时间, en: "By when it happened, else by when it was entered"}
@@ -51,6 +51,35 @@ figures:
     says: {zh: 已申请延期或中止、尚未决定的事项, en: Requests for more time or a pause that nobody has decided}
     of: open
     where: {not: {rule: nothing_asked/1}}
+  - id: open_difficult
+    title: {zh: 疑难纠纷, en: Difficult disputes}
+    says:
+      zh: 尚未调成的纠纷中定为疑难、重大或重点的，有预警的，已报公安的，以及调解两次仍未调成的
+      en: Unsettled disputes that are marked as difficult, major or important, have a warning, went to the police, or had two sessions
+    of: open
+    kinds: [mediation, event]
+    where:
+      all:
+        - state: [registered, reported, accepted, assigned, dispatched, in_progress, mediating, suspended, breached]
+        - any: [{present: committee}, {field: type, in: ["02"]}, {present: dispute_type}]
+        - any:
+            - {field: difficulty, in: [difficult, major]}
+            - {field: important, in: ["true"]}
+            - {field: escalated, in: ["true"]}
+            - {present: warning}
+            - {present: sessions/1/result}
+  - id: open_supervised
+    title: {zh: 督办在办, en: Supervised and open}
+    says: {zh: 被限期答复督办、尚未结束的事项, en: Open matters with a card that demanded an answer}
+    of: open
+    supervised: true
+    by: [unit]
+  - id: closed_supervised
+    title: {zh: 督办办结, en: Supervised and closed}
+    says: {zh: 被限期答复督办的事项，按结束当天, en: "Matters with a card that demanded an answer, on the day on which they ended"}
+    of: closed
+    supervised: true
+    by: [unit]
 
   - id: deadlines
     title: {zh: 到期环节, en: Deadlines}
@@ -184,6 +213,44 @@ figures:
     says: {zh: 满意 ÷ 已评价, en: Satisfied ÷ rated}
     part: satisfied
     whole: rated
+    better: more
+
+  - id: tickets_due
+    title: {zh: 到期工单, en: Tickets due}
+    says: {zh: 已回复或已到回复期限的 12345 工单, en: "12345 tickets that were answered, or whose answer fell due"}
+    kinds: [event]
+    at: deadline
+    clocks: [outer]
+    where: {field: source, in: [hotline]}
+  - id: tickets_kept
+    title: {zh: 按期回复, en: Answered in time}
+    says: {zh: 在热线要求的期限内回复的 12345 工单, en: 12345 tickets that were answered by the hotline's deadline}
+    kinds: [event]
+    at: kept
+    clocks: [outer]
+    where: {field: source, in: [hotline]}
+  - id: tickets_on_time
+    title: {zh: 12345 按期率, en: 12345 on time}
+    says: {zh: 按期回复 ÷ 到期工单；没有回复期限的不算, en: Answered in time ÷ tickets due; those without a deadline do not count}
+    part: tickets_kept
+    whole: tickets_due
+    better: more
+  - id: tickets_rated
+    title: {zh: 已评价工单, en: Tickets rated}
+    says: {zh: 群众对 12345 工单的评价，按评价当天, en: "Ratings of 12345 tickets, on the day on which they were given"}
+    of: rated
+    kinds: [event]
+    where: {field: source, in: [hotline]}
+  - id: tickets_satisfied
+    title: {zh: 满意工单, en: Tickets satisfied}
+    says: {zh: 12345 工单中评价为满意或基本满意的, en: 12345 tickets rated as satisfied or fair}
+    of: tickets_rated
+    where: {field: rating, in: [satisfied, fair]}
+  - id: tickets_satisfaction
+    title: {zh: 12345 满意率, en: 12345 satisfaction}
+    says: {zh: 满意工单 ÷ 已评价工单, en: Tickets satisfied ÷ tickets rated}
+    part: tickets_satisfied
+    whole: tickets_rated
     better: more
 
   - id: hazards

@@ -1,13 +1,15 @@
 // Package figures shows the figures of the catalogue: each by itself with its rows, the
-// leader's page, and the analyses.
+// brief of a period, the leader's glance, and the analyses.
 package figures
 
 import (
+	"net/http"
 	"slices"
 
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/app"
 	"github.com/fengqiao/fengqiao/node/internal/core/route"
+	"github.com/fengqiao/fengqiao/node/internal/model/meeting"
 )
 
 // Figures is what the box does for them.
@@ -16,7 +18,8 @@ type Figures struct{ app *app.App }
 // New registers the feature.
 func New(a *app.App, reg *app.Registry) {
 	b := &Figures{app: a}
-	reg.Routes(slices.Concat(b.routes(),
+	meeting.ForWall.Provide(reg, b.forWall)
+	reg.Routes(slices.Concat(b.routes(), b.briefRoutes(),
 		b.printed("analysis", route.Route{Right: analyses, Path: "/analysis", ID: "getAnalysis", Query: texts("of", "kind", "month"),
 			Summary: "The routine and preventive analysis of a kind in a period (2026-11, 2026-Q4, 2026-H2 or 2026)"}, b.analysis),
 		b.printed("digest", route.Route{Right: digests, Path: "/digest", ID: "getDigest", Query: texts("place", "day"),
@@ -59,4 +62,21 @@ func (b *Figures) routes() []route.Route {
 		route.New(route.Route{Right: route.Reports, Method: route.Post, Path: "/analysis/tasks", ID: "makeTask", Repeat: route.Harmless,
 			Summary: "Make a matter of a finding, once"}, b.task),
 	}
+}
+
+func (b *Figures) briefRoutes() []route.Route {
+	brief := route.Route{Right: route.Reports, Method: route.Get, Path: "/brief", ID: "getBrief", Query: texts("of", "period"),
+		Summary: "The brief of a period: a day of its week, 2026-11, 2026-Q4 or 2026, or week, month, quarter or year for the last one"}
+	remarks := &route.State{Version: b.remarksVersion}
+	return append(b.papers("brief", brief, b.briefPaper), route.New(brief, b.brief),
+		route.New(route.Route{Right: route.Reports, Method: route.Get, Path: "/brief/remarks", ID: "getBriefRemarks", Query: texts("period"),
+			State: remarks, Summary: "The remarks on the brief of a period"}, b.readRemarks),
+		route.New(route.Route{Right: route.Reports, Method: route.Put, Path: "/brief/remarks", ID: "setBriefRemarks", Query: texts("period"),
+			State: remarks, Repeat: route.Answer, Summary: "Replace the remarks on the brief of a period"}, b.writeRemarks),
+		route.New(route.Route{Right: route.Reports, Method: route.Post, Path: "/brief/decisions", ID: "createDecision",
+			Status: http.StatusCreated, Repeat: route.Answer, Summary: "Make a supervised event of what a meeting decided"}, b.decide),
+		route.New(route.Route{Right: route.Reports, Method: route.Put, Path: "/brief/wall", ID: "releaseBrief", Repeat: route.Harmless,
+			Summary: "Let the command room's wall show the words of last week's brief for four hours"}, b.release),
+		route.New(route.Route{Right: route.Reports, Method: route.Delete, Path: "/brief/wall", ID: "withdrawBrief",
+			Status: http.StatusNoContent, Repeat: route.Harmless, Summary: "Take the words of the brief off the wall"}, b.withdraw))
 }

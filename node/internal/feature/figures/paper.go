@@ -11,34 +11,68 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/lib/sheet"
 )
 
+// paperRoute offers what a route answers as a file, whose name gets an ending unless it is a page to print.
+func (b *Figures) paperRoute(paper string, r route.Route, as, media, ending string,
+	write func(*route.Call) (title string, body []byte, err error),
+) route.Route {
+	r.Method, r.Answers = route.Get, media
+	r.Path, r.ID, r.Summary = r.Path+"/"+strings.ToLower(as), r.ID+as, r.Summary+", as "+strings.ToLower(as)
+	return b.app.Audit.Audited(paper, route.New(r, func(c *route.Call, _ route.None) (f route.File, err error) {
+		c.Caller.Lang = "zh" // papers are Chinese whatever the screen speaks
+		if f.Name, f.Body, err = write(c); ending == "" {
+			f.Name = ""
+		}
+		f.Name += ending
+		return f, err
+	}))
+}
+
+// papers offers what a route answers to print, and for Word.
+func (b *Figures) papers(paper string, data route.Route, set func(*route.Call) (printing.Printout, error)) []route.Route {
+	as := func(write func(printing.Printout) ([]byte, error)) func(*route.Call) (string, []byte, error) {
+		return func(c *route.Call) (string, []byte, error) {
+			p, err := set(c)
+			if err != nil {
+				return "", nil, err
+			}
+			body, err := write(p)
+			return p.Title, body, err
+		}
+	}
+	return []route.Route{
+		b.paperRoute(paper, data, "Paper", "text/html", "", as(printing.Printout.Page)),
+		b.paperRoute(paper, data, "Docx", route.MediaWord, ".docx", as(printing.Printout.Word)),
+	}
+}
+
+func (b *Figures) printout(c *route.Call, scope FigureScope, title string) printing.Printout {
+	now, _ := b.app.Node.Now()
+	return printing.Printout{Title: scope.Name + title, By: b.app.Directory.StaffName(c.Caller.User), At: records.ClockTime(now),
+		State: "统计时间 " + records.ClockTime(scope.AsOf)}
+}
+
 // printed offers an analysis as data, to print, and as the files of an office.
 func (b *Figures) printed(paper string, data route.Route, analyse func(*route.Call) (Analysis, error)) []route.Route {
 	data.Method = route.Get
-	as := func(name, media, ending string, write func(*Analysis, printing.Printout) ([]byte, error)) route.Route {
-		r := data
-		r.Path, r.ID, r.Answers, r.Summary = r.Path+"/"+strings.ToLower(name), r.ID+name, media, r.Summary+", as "+strings.ToLower(name)
-		return b.app.Audit.Audited(paper, route.New(r, func(c *route.Call, _ route.None) (f route.File, err error) {
-			c.Caller.Lang = "zh" // papers are Chinese whatever the screen speaks
-			a, err := analyse(c)
-			if err != nil {
-				return f, err
-			}
-			now, _ := b.app.Node.Now()
-			p := printing.Printout{Title: a.Scope.Name + a.Title, By: b.app.Directory.StaffName(c.Caller.User), At: records.ClockTime(now),
-				State: "统计时间 " + records.ClockTime(a.Scope.AsOf)}
-			if p.Sheets = []printing.Form{{Title: p.Title, Blocks: a.blocks()}}; ending != "" {
-				f.Name = p.Title + ending
-			}
-			f.Body, err = write(&a, p)
-			return f, err
-		}))
+	set := func(c *route.Call) (p printing.Printout, err error) {
+		a, err := analyse(c)
+		if err == nil {
+			p = b.printout(c, a.Scope, a.Title)
+			p.Sheets = []printing.Form{{Title: p.Title, Blocks: a.blocks()}}
+		}
+		return p, err
 	}
-	return []route.Route{
-		route.New(data, func(c *route.Call, _ route.None) (Analysis, error) { return analyse(c) }),
-		as("Paper", "text/html", "", func(_ *Analysis, p printing.Printout) ([]byte, error) { return p.Page() }),
-		as("Docx", route.MediaWord, ".docx", func(_ *Analysis, p printing.Printout) ([]byte, error) { return p.Word() }),
-		as("Sheet", route.MediaExcel, ".xlsx", (*Analysis).workbook),
+	workbook := func(c *route.Call) (string, []byte, error) {
+		a, err := analyse(c)
+		if err != nil {
+			return "", nil, err
+		}
+		p := b.printout(c, a.Scope, a.Title)
+		body, err := a.workbook(p)
+		return p.Title, body, err
 	}
+	return append(b.papers(paper, data, set), b.paperRoute(paper, data, "Sheet", route.MediaExcel, ".xlsx", workbook),
+		route.New(data, func(c *route.Call, _ route.None) (Analysis, error) { return analyse(c) }))
 }
 
 // notes say what the figures could not place.

@@ -2,6 +2,7 @@ package figures
 
 import (
 	"cmp"
+	"context"
 	"maps"
 	"slices"
 
@@ -30,13 +31,17 @@ type reading struct {
 
 // read looks at the caller's own tenant, or at one below it.
 func (b *Figures) read(c *route.Call, of string, look func(*reading) error) error {
-	v := b.app.Views.For(c.Caller)
-	home := v.Policy.HomeOf(c.Caller, b.app.Node.Organisation())
+	return b.readAs(c.Context, c.Caller, of, look)
+}
+
+func (b *Figures) readAs(ctx context.Context, c policy.Caller, of string, look func(*reading) error) error {
+	v := b.app.Views.For(c)
+	home := v.Policy.HomeOf(c, b.app.Node.Organisation())
 	if of = cmp.Or(of, home); !slices.Contains(v.Policy.Tenants(home), of) {
 		return errs.ErrNotFound
 	}
-	whole := v.MayReport() || v.Policy.Runs(c.Caller, home)
-	return v.ReadFigures(c.Context, of, func(r *tally.Reader, tenants []view.Tenant) error {
+	whole := v.MayReport() || v.Policy.Runs(c, home)
+	return v.ReadFigures(ctx, of, func(r *tally.Reader, tenants []view.Tenant) error {
 		return look(&reading{b.app, v, r, of, tenants, clock.DayOf(v.Now), whole})
 	})
 }

@@ -30,6 +30,8 @@ func (r *reading) title(by figure.By, p part) string {
 		return r.view.Say("不算在任何单位", "Counted for no unit")
 	case p.code == "" && by == figure.ByTopic:
 		return r.view.Say("小类不详", "Topic unknown")
+	case p.code == "" && by == figure.BySource:
+		return r.view.Say("未填来源", "No source given")
 	case p.code == "":
 		return r.view.Say("未填写", "Not given")
 	case by == figure.ByType && known:
@@ -42,6 +44,9 @@ func (r *reading) title(by figure.By, p part) string {
 		return r.view.Label(topic.Table, p.code)
 	case by == figure.ByTopic:
 		return r.view.Label("dispute_type", p.code)
+	case by == figure.ByVillageTopic:
+		village, code, _ := strings.Cut(p.code, "/")
+		return r.sayf("%s%s", "%s: %s", r.placeName(village), r.view.Label(topic.Table, code))
 	case by == figure.ByStatistics:
 		return r.view.Label(matter.TableMOJ, p.code)
 	case by == figure.ByPerson:

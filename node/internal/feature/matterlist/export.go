@@ -146,7 +146,7 @@ func (v *viewer) exportRow(f lookup.Found) ([]exportText, error) {
 		texts[cellTitle] = released.Say[released.Export](v.view.Lang, "%s（限制知悉）", "%s (restricted)").Fill(kind)
 		return texts[:cellsOfWithheld], nil
 	}
-	title, err := v.confirmedTitle(f, row.Title)
+	title, err := view.ExportTitle(v.view, f, row.Title)
 	if err != nil {
 		return nil, err
 	}
@@ -176,36 +176,6 @@ func (v *viewer) codedTexts(f lookup.Found, row api.RecordRow) (texts []exportTe
 		texts = append(texts, released.Coded[released.Export](coded))
 	}
 	return texts
-}
-
-// confirmedTitle returns a title once its matter is accepted. Before that, it returns only one that the desk worded itself.
-// The desk's wording of a withheld report replaces the title, which may have been cut from the reporter's words.
-func (v *viewer) confirmedTitle(f lookup.Found, title string) (none exportText, err error) {
-	const longest = 60
-	wording, err := v.app.Records.WordingOf(f.Record)
-	if err != nil {
-		return none, err
-	}
-	if wording.Note != nil && f.Sight >= domain.SightText {
-		title = wording.Text.FirstLine().Cut(longest).String()
-	} else if !released.Accepted(f.Def, f.Record) {
-		description, _, err := v.descriptionOf(f)
-		wasCut := strings.Contains(description, strings.TrimSuffix(title, "…"))
-		if err != nil || wasCut || !slices.Contains(route.Desk.Who, f.Record.Author().Role) {
-			return none, err
-		}
-	}
-	title, err = v.withoutPeople(title, f.Record)
-	return released.Confirmed[released.Export](title), err
-}
-
-// withoutPeople masks the people of some matters, and all personal numbers, in words that are confirmed.
-func (v *viewer) withoutPeople(text string, matters ...*domain.Record) (string, error) {
-	if start, cut := strings.CutSuffix(text, "…"); cut { // A number that was cut off would not be recognised.
-		text = strings.TrimRight(start, "0123456789０１２３４５６７８９ -") + "…"
-	}
-	err := view.MaskPeople(v.view, matters, &text)
-	return domain.MaskText(text), err
 }
 
 // maskedPeople returns the masked names and telephones of a matter, to those who work on it.

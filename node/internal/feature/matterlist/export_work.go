@@ -66,7 +66,7 @@ func (v *viewer) topicText(f lookup.Found, title exportText) (exportText, error)
 func (v *viewer) checkedResult(f, worked lookup.Found, result records.Result) (exportText, error) {
 	words, err := v.resultOf(worked, result)
 	if err == nil {
-		words, err = v.withoutPeople(words, f.Record, worked.Record)
+		words, err = view.WithoutPeople(v.view, words, f.Record, worked.Record)
 	}
 	return released.Confirmed[released.Export](lookup.HideNumbers(words)), err
 }

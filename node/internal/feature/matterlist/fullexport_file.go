@@ -17,6 +17,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/core/policy"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
 	"github.com/fengqiao/fengqiao/node/internal/core/route"
+	"github.com/fengqiao/fengqiao/node/internal/core/view"
 	"github.com/fengqiao/fengqiao/node/internal/lib/errs"
 	"github.com/fengqiao/fengqiao/node/internal/lib/seal"
 	"github.com/fengqiao/fengqiao/node/internal/lib/sheet"
@@ -160,7 +161,7 @@ func (v *viewer) addWords(cells []sheet.Cell, f lookup.Found, row api.RecordRow)
 	}
 	for cell, text := range words {
 		if v.view.Policy.WithholdsReporter(v.view.Caller, f.Record) { // The words may name the reporter.
-			if text, err = v.withoutPeople(text, f.Record); err != nil {
+			if text, err = view.WithoutPeople(v.view, text, f.Record); err != nil {
 				return err
 			}
 			text = lookup.HideNumbers(text)

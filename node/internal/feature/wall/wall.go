@@ -11,6 +11,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/core/jobs"
 	"github.com/fengqiao/fengqiao/node/internal/core/matter"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
+	"github.com/fengqiao/fengqiao/node/internal/core/route"
 	"github.com/fengqiao/fengqiao/node/internal/core/view"
 	"github.com/fengqiao/fengqiao/node/internal/lib/dial"
 	"github.com/fengqiao/fengqiao/node/internal/lib/tlstrust"
@@ -53,5 +54,6 @@ func (b *Wall) register(reg *app.Registry) {
 	reg.StepHook(app.StepHook{Take: b.putUp})
 	reg.StepHook(app.StepHook{Take: matter.Action(records.MarkOffWall, b.marking(records.MarkOffWall, "标题、地点和照片撤下大屏"))})
 	reg.Routes(b.routes()...)
+	reg.Routes(route.New(briefRoute, b.brief))
 	b.registerCameras(reg)
 }

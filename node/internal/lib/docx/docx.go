@@ -40,12 +40,27 @@ const (
 	Figure   Style = "Figure"  // a number there
 )
 
+// Styles of the head of a bulletin.
+const (
+	Masthead Style = "Masthead" // its red title
+	Issue    Style = "Issue"    // its number
+	Issuer   Style = "Issuer"   // who issues it and when, above a red rule
+)
+
+// Type is a type size in half points, with its line height in twentieths of a point.
+type Type struct{ Size, Line int }
+
+// Compact sets a document in other type than that of official papers, on pages with margins of 25 mm at the top and the foot.
+type Compact struct{ Text, Table, Small Type }
+
 // Document is what becomes one file.
 type Document struct {
 	Title  string
 	Header string // on every page; "" for none
 	Footer string // below the page numbers
 	Blocks []Block
+
+	Compact *Compact
 }
 
 // Block is a Paragraph, a Table or a Chart.
@@ -62,8 +77,9 @@ func (Turn) write(w *writer) {
 type Paragraph struct {
 	Style   Style
 	Text    string
-	NewPage bool // begins one
-	Keep    bool // on the page of what follows
+	Right   string // stands at the right margin, in the style Issuer
+	NewPage bool   // begins one
+	Keep    bool   // on the page of what follows
 }
 
 // Table is a grid with lines. Widths are in twentieths of a point and one
@@ -90,7 +106,7 @@ func Write(w io.Writer, d Document) error {
 	for _, part := range append([][2]string{
 		{"[Content_Types].xml", charts.Types(contentTypes)}, {"_rels/.rels", packageRelations}, {"docProps/core.xml", core(d)},
 		{"word/document.xml", body(d)}, {"word/_rels/document.xml.rels", charts.Relations(documentRelations, "")},
-		{"word/styles.xml", styles},
+		{"word/styles.xml", styles(d.Compact)},
 		{"word/settings.xml", settings}, {"word/header1.xml", header(d)}, {"word/footer1.xml", footer(d)},
 	}, charts...) {
 		f, err := archive.Create(part[0])
@@ -135,6 +151,10 @@ func (p Paragraph) write(w *writer) {
 	}
 	w.WriteString(`</w:pPr>`)
 	w.text(p.Text)
+	if p.Right != "" {
+		w.WriteString(`<w:r><w:tab/></w:r>`)
+		w.text(p.Right)
+	}
 	w.WriteString(`</w:p>`)
 }
 
@@ -203,9 +223,12 @@ func body(d Document) string {
 	}
 	// A body ends with a paragraph; one of a full line could begin an empty page.
 	w.WriteString(`<w:p><w:pPr><w:spacing w:line="20" w:lineRule="exact"/></w:pPr></w:p>`)
-	if slices.Contains(d.Blocks, Block(Turn{})) {
+	switch {
+	case slices.Contains(d.Blocks, Block(Turn{})):
 		w.WriteString(across)
-	} else {
+	case d.Compact != nil:
+		w.WriteString(compact)
+	default:
 		w.WriteString(upright)
 	}
 	w.WriteString(`</w:body></w:document>`)

@@ -1,7 +1,9 @@
 package docx
 
 import (
+	"cmp"
 	"fmt"
+	"strconv"
 	"strings"
 )
 
@@ -32,6 +34,8 @@ const (
 	// A4, margins of 37, 26, 35 and 28 mm.
 	upright = sectionBegins + `<w:pgSz w:w="11906" w:h="16838"/>` +
 		`<w:pgMar w:top="2098" w:right="1474" w:bottom="1984" w:left="1587" w:header="1134" w:footer="1134" w:gutter="0"/></w:sectPr>`
+	compact = sectionBegins + `<w:pgSz w:w="11906" w:h="16838"/>` +
+		`<w:pgMar w:top="1418" w:right="1474" w:bottom="1418" w:left="1587" w:header="567" w:footer="567" w:gutter="0"/></w:sectPr>`
 	across = sectionBegins + `<w:pgSz w:w="16838" w:h="11906" w:orient="landscape"/>` +
 		`<w:pgMar w:top="1418" w:right="1134" w:bottom="1418" w:left="1134" w:header="737" w:footer="567" w:gutter="0"/></w:sectPr>`
 	sectionBegins = `<w:sectPr><w:headerReference w:type="default" r:id="rId3"/><w:footerReference w:type="default" r:id="rId4"/>`
@@ -55,7 +59,9 @@ type look struct {
 	font       string
 	size, line int
 	align      string // both, center, right, left
-	more       string // of the paragraph: borders, then indents
+	rules      string // of the paragraph: borders, then tabs
+	more       string // of the paragraph: indents
+	colour     string
 	before     int
 	after      int
 	atLeast    bool // taller lines may be taller
@@ -76,12 +82,33 @@ var looks = []look{
 	{id: CellText, font: fangSong, size: 24, line: 400, align: "left", atLeast: true},
 	{id: Small, font: fangSong, size: 20, line: 300, align: "left", atLeast: true},
 	{id: Figure, font: fangSong, size: 20, line: 300, align: "right", atLeast: true},
+	{id: Masthead, font: song, size: 56, line: 780, align: "center", bold: true, colour: red},
+	{id: Issue, font: fangSong, size: 24, line: 360, align: "center"},
+	{id: Issuer, font: fangSong, size: 24, line: 360, align: "left", after: 120,
+		rules: `<w:pBdr><w:bottom w:val="single" w:sz="12" w:space="1" w:color="` + red + `"/></w:pBdr>` +
+			`<w:tabs><w:tab w:val="right" w:pos="` + strconv.Itoa(Width) + `"/></w:tabs>`},
 	{id: "Header", font: hei, size: 28, line: 400, align: "right"},
 	{id: "Footer", font: song, size: 28, line: 400, align: "center"},
 	{id: "Trace", font: song, size: 18, line: 280, align: "center"},
 }
 
-var styles = func() string {
+const red = "D7000F"
+
+// in returns the look as a compact document has it.
+func (l look) in(c *Compact) look {
+	if c == nil {
+		return l
+	}
+	if t, changes := map[Style]Type{Text: c.Text, Plain: c.Text, Heading: c.Text, CellText: c.Table, Small: c.Small}[l.id]; changes {
+		l.size, l.line, l.before = t.Size, t.Line, l.before/2
+	}
+	if l.id == Text {
+		l.more = fmt.Sprintf(`<w:ind w:firstLineChars="200" w:firstLine="%d"/>`, 20*l.size)
+	}
+	return l
+}
+
+func styles(c *Compact) string {
 	var w strings.Builder
 	w.WriteString(
 		`<w:styles ` + namespaces + `><w:docDefaults><w:rPrDefault><w:rPr>` +
@@ -89,6 +116,7 @@ var styles = func() string {
 			`"/><w:lang w:val="en-US" w:eastAsia="zh-CN"/></w:rPr></w:rPrDefault></w:docDefaults>`,
 	)
 	for _, l := range looks {
+		l = l.in(c)
 		rule, bold, spacing := "exact", "", ""
 		if l.atLeast {
 			rule = "atLeast"
@@ -97,10 +125,10 @@ var styles = func() string {
 			bold = "<w:b/>"
 		}
 		spacing = fmt.Sprintf(`<w:spacing w:before="%d" w:after="%d" w:line="%d" w:lineRule="%s"/>`, l.before, l.after, l.line, rule)
-		fmt.Fprintf(&w, `<w:style w:type="paragraph" w:styleId="%s"><w:name w:val="Paper %s"/><w:pPr>%s%s<w:jc w:val="%s"/></w:pPr>`+
-			`<w:rPr><w:rFonts w:eastAsia="%s"/>%s<w:sz w:val="%d"/><w:szCs w:val="%d"/></w:rPr></w:style>`,
-			l.id, l.id, spacing, l.more, l.align, l.font, bold, l.size, l.size)
+		fmt.Fprintf(&w, `<w:style w:type="paragraph" w:styleId="%s"><w:name w:val="Paper %s"/><w:pPr>%s%s%s<w:jc w:val="%s"/></w:pPr>`+
+			`<w:rPr><w:rFonts w:eastAsia="%s"/>%s<w:color w:val="%s"/><w:sz w:val="%d"/><w:szCs w:val="%d"/></w:rPr></w:style>`,
+			l.id, l.id, l.rules, spacing, l.more, l.align, l.font, bold, cmp.Or(l.colour, "auto"), l.size, l.size)
 	}
 	w.WriteString(`</w:styles>`)
 	return w.String()
-}()
+}

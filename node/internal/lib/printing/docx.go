@@ -16,6 +16,10 @@ func (p Printout) Word() ([]byte, error) {
 		if s.Draft {
 			d.Header = "草稿"
 		}
+		if s.Issued != "" {
+			size := p.fitted(s).typeSize
+			d.Compact = &docx.Compact{Text: size.text.word(), Table: size.table.word(), Small: size.small.word()}
+		}
 		turns := s.Across && (i == 0 || !p.Sheets[i-1].Across)
 		if turns && i > 0 {
 			d.Blocks = append(d.Blocks, docx.Turn{})
@@ -26,6 +30,8 @@ func (p Printout) Word() ([]byte, error) {
 	err := docx.Write(&file, d)
 	return file.Bytes(), err
 }
+
+func (in style) word() docx.Type { return docx.Type{Size: int(2 * in.size), Line: int(20 * in.line)} }
 
 // Trace tells where and when a copy comes from.
 func (p Printout) Trace() string {
@@ -42,8 +48,13 @@ func (p Printout) Trace() string {
 	return strings.Join(parts, " · ")
 }
 
-func (s Form) word(newPage bool) []docx.Block {
-	var out []docx.Block
+func (s Form) wordHeader(newPage bool) (out []docx.Block) {
+	if s.Issued != "" {
+		return []docx.Block{
+			docx.Paragraph{Style: docx.Masthead, Text: s.Title, NewPage: newPage}, docx.Paragraph{Style: docx.Issue, Text: s.Number},
+			docx.Paragraph{Style: docx.Issuer, Text: s.Organisation, Right: s.Issued},
+		}
+	}
 	title, number := docx.Title, docx.Right
 	if s.Cover {
 		out = append(out, docx.Paragraph{Style: docx.Center, Text: s.Organisation, NewPage: newPage})
@@ -56,6 +67,11 @@ func (s Form) word(newPage bool) []docx.Block {
 	if s.Corrected != "" {
 		out = append(out, docx.Paragraph{Style: number, Text: "内容已于" + s.Corrected + "更正", Keep: true})
 	}
+	return out
+}
+
+func (s Form) word(newPage bool) []docx.Block {
+	out := s.wordHeader(newPage)
 	s.Blocks = splitFigures(slices.Concat(s.Blocks, rareNote(s)), wordLetters, CellMargins)
 	for i, b := range s.Blocks {
 		signed := i+1 < len(s.Blocks) && (s.Blocks[i+1].Kind == "sign" || s.Blocks[i+1].Kind == "seal")

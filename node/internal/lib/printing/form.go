@@ -21,6 +21,8 @@ type Form struct {
 	Draft, Cover, Masked        bool
 	Across                      bool // on pages that lie across, for tables of figures; the last forms of a print
 	Blocks                      []Block
+	// Issued is the date of a bulletin (简报). It has a red masthead, and its Word file takes the type size of its print.
+	Issued string
 }
 
 // Block is a part of a form; Kind says which of the values it shows.

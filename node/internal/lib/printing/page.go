@@ -46,17 +46,31 @@ func (a article) Label(b Block) string { return percent(a.setter.labelWidth(b.Pa
 
 func percent(width float64) string { return fmt.Sprintf("%.2f%%", 100*width/typeWidth) }
 
+func (p Printout) traced(f Form) []Block {
+	return slices.Concat(f.Blocks, rareNote(f), []Block{{Kind: "trace", Text: p.Trace()}})
+}
+
+// fitted sets a form as a browser prints it.
+func (p Printout) fitted(f Form) fitted {
+	f.Blocks = p.traced(f)
+	return fit(f, inBrowser)
+}
+
+// FitsOneSheet reports whether each form of the print needs no more than one sheet.
+func (p Printout) FitsOneSheet() bool {
+	return !slices.ContainsFunc(p.Sheets, func(f Form) bool { return len(p.fitted(f).sheets) > 1 })
+}
+
 // Page returns the print as HTML. Each form ends with the trace, since the forms of one print go to different people.
 func (p Printout) Page() ([]byte, error) {
 	var articles []article
 	for _, f := range p.Sheets {
-		f.Blocks = slices.Concat(f.Blocks, rareNote(f), []Block{{Kind: "trace", Text: p.Trace()}})
 		if f.Across {
-			parts := []Part{{Blocks: splitFigures(f.Blocks, acrossLetters, 1)}}
+			parts := []Part{{Blocks: splitFigures(p.traced(f), acrossLetters, 1)}}
 			articles = append(articles, article{f, parts, setter{inBrowser, typeSizes[len(typeSizes)-1], false}})
 			continue
 		}
-		set := fit(f, inBrowser)
+		set := p.fitted(f)
 		articles = append(articles, article{f, set.parts, setter{inBrowser, set.typeSize, f.Cover}})
 	}
 	var page bytes.Buffer

@@ -46,7 +46,18 @@ func (s setter) form(f Form, parts []Part) []strip {
 	return out
 }
 
+// masthead is the head of a bulletin: its title and number, and above a rule who issues it and when.
+func (s setter) masthead(f Form) []strip {
+	in := style{size: 12, line: 18}
+	issuer := strip{height: in.line + 9, lines: [][4]float64{{0, in.line + 3, typeWidth, in.line + 3}},
+		texts: []pdf.Text{in.at(0, 0, f.Organisation), in.at(typeWidth-s.width(f.Issued, in.size), 0, f.Issued)}}
+	return kept(slices.Concat(s.paragraph(f.Title, style{28, 39, true}, centre), s.paragraph(f.Number, in, centre), []strip{issuer}))
+}
+
 func (s setter) header(f Form) (out []strip) {
+	if f.Issued != "" {
+		return s.masthead(f)
+	}
 	align := float64(right)
 	if f.Cover {
 		align = centre

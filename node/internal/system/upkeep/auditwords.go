@@ -117,6 +117,7 @@ var ownPapers = map[string]domain.Text{
 	"analysis":        {ZH: "分析研判", EN: "Analysis"},
 	"assessment":      {ZH: "考核表", EN: "Assessment"},
 	"audit":           {ZH: "审计日志", EN: "Audit log"},
+	"brief":           {ZH: "简报", EN: "Brief"},
 	"digest":          {ZH: "周报", EN: "Weekly digest"},
 	"import_mistakes": {ZH: "待改正的导入表", EN: "Import with its mistakes marked"},
 	"monthly_report":  {ZH: "月报年报", EN: "Report of a period"},

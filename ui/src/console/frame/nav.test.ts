@@ -66,7 +66,7 @@ describe('the menu', { timeout: 60_000 }, () => {
   })
   it('starts each role at its home', () => {
     const homes = ['duty_officer', 'leader', ...administrators].map((role) => homeOf(signIn([role])))
-    expect(homes).toEqual(['/', '/leader', '/admin/health', '/admin/accounts', '/admin/audit'])
+    expect(homes).toEqual(['/', '/brief', '/admin/health', '/admin/accounts', '/admin/audit'])
   })
   it('finds the place and tab of an address', () => {
     const menu = menuOf(signIn(['duty_officer']))
@@ -138,7 +138,7 @@ describe('the search box', () => {
   const commands = () => destinations(menuOf(signIn(['duty_officer'])), [{ to: '/records?view=tickets', text: '12345 工单' }])
     .map((entry) => ({ ...entry, run: () => entry.to }))
   it.each([
-    ['交接班', '/duty'], ['jjb', '/duty'], ['交班', '/duty'], ['导出', '/records'], ['值班应急', '/duty/now'], ['领导看板', '/leader'],
+    ['交接班', '/duty'], ['jjb', '/duty'], ['交班', '/duty'], ['导出', '/records'], ['值班应急', '/duty/now'], ['领导看板', '/brief'],
     ['通讯录', '/contacts'], ['修改密码', '/account'], ['12345', '/records?view=tickets'],
   ])('takes %s to %s', (typed, to) => {
     const [first] = fitting(commands(), typed)

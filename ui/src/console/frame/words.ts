@@ -2,7 +2,7 @@ import { dictionary } from '../../shared/i18n'
 
 export type Key = Parameters<typeof t>[0]
 export const t = dictionary({
-  'place.overview': { zh: '总览', en: 'Overview' },
+  'place.overview': { zh: '简报', en: 'Brief' },
   'place.approvals': { zh: '待我审批', en: 'My approvals' },
   'place.workbench': { zh: '工作台', en: 'Workbench' },
   'place.matters': { zh: '事项', en: 'Matters' },

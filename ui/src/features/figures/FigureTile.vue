@@ -9,12 +9,13 @@ const open = useBehind()
 <template>
   <button type="button" class="bare tile" :title="value.says" @click="open({ ...value, title: title ?? value.title })">
     <span class="soft">{{ title ?? value.title }}</span>
-    <span class="line"><b class="num" :class="value.n ? tone : ''">{{ value.text }}</b><slot /></span>
+    <b class="num" :class="value.n ? tone : ''">{{ value.text }}</b>
     <span v-if="value.change" class="soft small num">{{ t('figure.before', { n: value.before ?? 0 }) }} · {{ value.change }}</span>
     <template v-else-if="value.of">
       <span class="track"><i :style="{ width: `${(100 * value.n) / value.of}%` }" /></span>
       <span class="soft small num">{{ value.text.endsWith('%') ? `${value.n} / ${value.of} ${value.whole ?? ''}` : t('few') }}</span>
     </template>
+    <span v-if="$slots.below" class="soft small num"><slot name="below" /></span>
     <span v-if="value.note" class="soft small">{{ value.note }}</span>
   </button>
 </template>
@@ -25,7 +26,6 @@ const open = useBehind()
   border-radius: var(--radius); background: var(--card); box-shadow: var(--shadow);
 }
 .tile:hover { border-color: var(--brand); }
-.line { display: flex; gap: 10px; align-items: flex-end; justify-content: space-between; }
 b { font-size: 30px; line-height: 1.2; }
 .track { height: 6px; overflow: hidden; border-radius: 3px; background: var(--line); }
 i { display: block; height: 100%; background: var(--brand); }

@@ -2,28 +2,17 @@ import type { Page } from '../../shared/features'
 
 export const pages: Page[] = [
   {
-    path: 'leader',
-    title: { zh: '总览', en: 'Overview' },
+    path: 'brief',
+    title: { zh: '简报', en: 'Brief' },
     at: ['overview', 'figures'],
     order: 1,
-    initials: 'zl',
-    also: '领导看板 ldkb 督办',
-    may: (session) => session.has('duty_officer', 'leader', 'county_officer'),
-    phone: true,
-    manual: 'figures#overview',
-    view: () => import('./LeaderView.vue'),
-  },
-  {
-    path: 'analysis',
-    title: { zh: '分析研判', en: 'Analyses' },
-    at: ['figures'],
-    order: 3,
-    initials: 'fxyp',
+    initials: 'jb',
+    also: '周报 例会 总览 领导看板 ldkb 督办 各村情况 各乡镇情况 分析研判 fxyp',
     may: (session) =>
       session.has('duty_officer', 'leader', 'county_officer', 'grid_member', 'village_cadre', 'petition_officer', 'justice_officer'),
     phone: true,
-    manual: 'figures#analyses',
-    view: () => import('./AnalysisView.vue'),
+    manual: 'figures#the-brief',
+    view: () => import('./FiguresView.vue'),
   },
   {
     path: 'admin/figures',

@@ -141,7 +141,6 @@ const en: Record<keyof typeof zh, string> = {
   'row.answers': '{who} answered',
   'row.helps': 'Help requested',
   'record.helps': 'Your office is asked to help {who}.',
-  'bench.overdue': 'Overdue',
   'list.rest': '{n} more',
   'list.state': 'State',
   'list.village': 'Village',

@@ -133,7 +133,6 @@ export default {
   'row.answers': '{who}已答复',
   'row.helps': '请您协办',
   'record.helps': '请本单位协助{who}办理',
-  'bench.overdue': '超期',
   'list.rest': '还有 {n} 条',
   'list.state': '状态',
   'list.village': '村（社区）',

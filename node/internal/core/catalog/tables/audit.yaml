@@ -103,6 +103,7 @@ tables:
       - {code: relay_export_agreed, zh: 导出县里已商定的内容, en: What the county agreed on taken along}
       - {code: relay_import, zh: 读入携带的操作, en: Carried work taken in}
       - {code: index_rebuild, zh: 重建索引, en: Index rebuilt}
+      - {code: brief_on_wall, zh: 简报内容上墙, en: Words of a brief shown on the wall}
       - {code: set_base_map, zh: 更换大屏底图, en: Base map of walls set}
       - {code: remove_base_map, zh: 去掉大屏底图, en: Base map of walls removed}
       - {code: create_display, zh: 授权大屏, en: Display allowed}
