@@ -106,7 +106,11 @@ func (s *seeder) pastEvent(at int64, t tale) {
 	if at < s.end-40*day {
 		moves = append(moves, move{after: 7 * day, who: "duty", step: "archive", in: values(object{"retention": "y5"})})
 	}
-	s.life(at, "duty", "event", "register", s.tell(t, v, source), moves)
+	fields := s.tell(t, v, source)
+	if source == "hotline" && s.full {
+		fields["external_due"] = at + 9*day
+	}
+	s.life(at, "duty", "event", "register", fields, moves)
 }
 
 // handling takes an event from the desk to its unit's result. The desk writes for a unit that has no account and works by telephone.
@@ -130,8 +134,12 @@ func (s *seeder) handling(t tale, v service.Division) []move {
 	if t.line == "livelihood" && s.dice.IntN(8) == 0 {
 		work *= 4 // Some repairs are late.
 	}
+	order := to(unit, t.order())
+	if s.full {
+		order.Fields = object{"responsible": []any{s.people["leader"].User.String()}}
+	}
 	moves := []move{
-		{after: s.span(pace/2, pace), who: "duty", step: "dispatch", in: to(unit, t.order())},
+		{after: s.span(pace/2, pace), who: "duty", step: "dispatch", in: order},
 		{after: s.span(pace, 2*pace), who: who, step: "sign"},
 	}
 	if t.pressing() || t.line == "enforcement" {

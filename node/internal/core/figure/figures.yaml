@@ -54,8 +54,8 @@ figures:
   - id: open_difficult
     title: {zh: 疑难纠纷, en: Difficult disputes}
     says:
-      zh: 尚未调成的纠纷中定为疑难、重大或重点的，有预警的，已报公安的，以及调解两次仍未调成的
-      en: Unsettled disputes that are marked as difficult, major or important, have a warning, went to the police, or had two sessions
+      zh: 尚未调成的纠纷中定为疑难、重大或重点的，有预警的，已上报激化风险的，以及调解两次仍未调成的
+      en: Unsettled disputes that are marked as difficult, major or important, have a warning or a reported risk, or had two sessions
     of: open
     kinds: [mediation, event]
     where:

@@ -159,7 +159,7 @@ func (w *briefing) count() {
 	}
 	w.out.Rates = []BriefFigure{}
 	for _, id := range []string{"tickets_on_time", "tickets_satisfaction", "on_time", "satisfaction", "mediation_success"} {
-		if rate := w.beside(w.ask(id)); *rate.Now.Of > 0 || rate.Before != nil && *rate.Before.Of > 0 {
+		if rate := w.beside(w.ask(id)); *rate.Now.Of > 0 {
 			w.out.Rates = append(w.out.Rates, rate)
 		}
 	}
@@ -175,6 +175,7 @@ func (w *briefing) count() {
 			w.out.Channels = append(w.out.Channels, f.named(kind, w.view.KindTitle(kind)))
 		}
 	}
+	slices.SortStableFunc(w.out.Channels, func(a, b BriefFigure) int { return cmp.Compare(b.Now.N, a.Now.N) })
 	w.out.Topics = slices.DeleteFunc(w.parts(events, w.topicsBy(events)), func(f BriefFigure) bool {
 		return f.Now.Code == "" || f.Now.Code == topic.Other || f.Now.N == 0
 	})
@@ -240,6 +241,9 @@ func (w *briefing) byPlace() []BriefPlace {
 	for i, code := range codes {
 		place := BriefPlace{Code: code, Name: w.on(w.period.To).title(w.places(), part{code: code}), Figures: []FigureValue{}}
 		place.Unknown = w.county() && i < len(w.tenants) && !w.tenants[i].Knows(records.DayOf(w.period.From.Start()))
+		if !w.county() && policy.IsClosed(w.view.Policy, code) {
+			place.Name = policy.MarkedName(w.view.Policy, code).In(w.view.Lang)
+		}
 		some := false
 		for j, id := range w.totalIDs() {
 			if sum := sums[j][part{code: code}]; !place.Unknown {

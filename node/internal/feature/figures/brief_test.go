@@ -135,7 +135,7 @@ func TestBriefOfAWeek(t *testing.T) {
 		t.Errorf("overdue: %s", got)
 	}
 	page := printed(b, "")
-	for _, want := range []string{"枫桥镇综治中心", brief.Summary[0], "电话 4件（1）", "超期事项（共2件，列出1件）", "枫人调〔2026〕0001号", "枫源村路灯 5件"} {
+	for _, want := range []string{"枫桥镇综治中心", brief.Summary[0], "本期前一周电话41路灯41", "超期事项（共2件，列出1件）", "枫人调〔2026〕0001号", "枫源村路灯 5件"} {
 		if !strings.Contains(page, want) {
 			t.Errorf("the paper lacks %s: %s", want, page)
 		}

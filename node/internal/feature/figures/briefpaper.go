@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"math"
 	"slices"
+	"strconv"
 	"strings"
 
 	"github.com/fengqiao/fengqiao/node/internal/core/route"
@@ -56,7 +57,7 @@ func (b *Brief) blocks(most int) (out []printing.Block) {
 		}
 	}
 	add("总体情况", paragraphs(strings.Join(append(slices.Clone(b.Summary), view.Gaps(&b.Scope.Cover)...), "")))
-	add(b.comparedTitle(), paragraphs(figuresText("来源", b.Channels), figuresText("主要问题", b.Topics), figuresText("办理质效", b.Rates)))
+	add("分类情况", append(b.partsTable(most), paragraphs(b.ratesText())...))
 	if b.Period.Span != spanWeek {
 		add("各地情况", b.placesTable())
 	}
@@ -70,26 +71,57 @@ func (b *Brief) blocks(most int) (out []printing.Block) {
 	return out
 }
 
-func (b *Brief) comparedTitle() string {
-	if b.Totals[0].Before == nil {
-		return "分类情况"
+// partsTable sets channels and topics side by side. It has two rows more than each list of matters, and sums up the last channels.
+func (b *Brief) partsTable(most int) []printing.Block {
+	if len(b.Channels) == 0 {
+		return nil
 	}
-	return "分类情况（括号内为" + b.Period.Before + "）"
+	rows := min(max(len(b.Channels), len(b.Topics)), min(most, mostNamed)+2)
+	table := printing.Block{Kind: "grid", Rows: make([][]string, rows)}
+	add := func(title string, figures []BriefFigure) {
+		head := []string{title, "本期", b.Period.Before}
+		if b.Totals[0].Before == nil {
+			head = head[:2]
+		}
+		table.Head = append(table.Head, head...)
+		for i := range rows {
+			cells := make([]string, 3)
+			if i < len(figures) {
+				cells = []string{figures[i].Now.Title, figures[i].Now.Text, cmp.Or(figures[i].Before, &FigureValue{}).Text}
+			}
+			table.Rows[i] = append(table.Rows[i], cells[:len(head)]...)
+		}
+	}
+	add("来源", withRest(b.Channels, rows))
+	if len(b.Topics) > 0 {
+		add("主要问题", b.Topics)
+	}
+	return []printing.Block{table}
 }
 
-func figuresText(title string, figures []BriefFigure) string {
+// withRest keeps so many counts, of which the last is the sum of all that follow.
+func withRest(counts []BriefFigure, n int) []BriefFigure {
+	if len(counts) <= n {
+		return counts
+	}
+	var now, move int64
+	for _, f := range counts[n-1:] {
+		now, move = now+f.Now.N, move+f.move()
+	}
+	return append(slices.Clone(counts[:n-1]), BriefFigure{
+		FigureValue{Title: "其余", Text: strconv.FormatInt(now, 10)}, &FigureValue{Text: strconv.FormatInt(now-move, 10)}})
+}
+
+func (b *Brief) ratesText() string {
 	var parts []string
-	for _, f := range figures {
+	for _, f := range b.Rates {
 		text := f.Now.Title + " " + f.Now.Text
-		if f.Now.Of == nil {
-			text += "件"
-		}
-		if f.Before != nil {
-			text += "（" + f.Before.Text + "）"
+		if f.Before != nil && *f.Before.Of > 0 {
+			text += "（" + b.Period.Before + " " + f.Before.Text + "）"
 		}
 		parts = append(parts, text)
 	}
-	return sentence(title, parts, "，")
+	return sentence("办理质效", parts, "，")
 }
 
 func sentence(title string, parts []string, separator string) string {
@@ -156,8 +188,7 @@ func table(list meeting.BriefList, most int, state string) []printing.Block {
 func (b *Brief) difficultText(most int) string {
 	var parts []string
 	for _, m := range first(b.Difficult, most) {
-		parts = append(parts, subject(m)+"（"+strings.Join(slices.DeleteFunc([]string{m.Unit, m.Leader, m.State},
-			func(text string) bool { return text == "" }), "，")+"）")
+		parts = append(parts, subject(m)+"（"+strings.Join(strings.Fields(m.Unit+" "+m.Leader+" "+m.State), "，")+"）")
 	}
 	return sentence(listTitle("疑难纠纷", b.Difficult, most), parts, "；")
 }

@@ -162,6 +162,10 @@ func (f *form) perform() bool {
 		return f.ticket()
 	case f.who == "citizen" && f.verb == "report":
 		return f.report()
+	case f.verb == "meeting.decide":
+		return f.decideAtMeeting()
+	case f.verb == "meeting.remark":
+		return f.remark()
 	case creates:
 		return f.create(kind, step)
 	case f.m == nil: // Shrinking has left out the move that made it.

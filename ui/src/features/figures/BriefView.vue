@@ -8,6 +8,7 @@ import WhatNext from '../../kit/WhatNext.vue'
 import { api } from '../../shared/api'
 import AsOf from '../../shared/AsOf.vue'
 import { useBehind, type Schemas } from '../../shared/behind'
+import { lang } from '../../shared/i18n'
 import { line } from '../../shared/live'
 import { lazy } from '../../shared/pending'
 import { chosen, onPhone } from '../../shared/place'
@@ -81,12 +82,12 @@ function changed(outcome = '') {
     </div>
     <EmptyState v-if="quiet && !onPhone" class="card" :text="t('quiet')"><WhatNext :matters="session.runsDesk" /></EmptyState>
     <section class="card pile">
-      <p class="summary">{{ data.summary.join(' ') }}</p>
+      <p class="summary">{{ data.summary.join(lang === 'zh' ? '' : ' ') }}</p>
       <AsOf :scope="data.scope" />
       <BriefOnWall v-if="data.wall && data.own && !onPhone" :wall="data.wall" @changed="load" />
     </section>
-    <div class="tiles">
-      <FigureTile v-for="f in [...data.totals, ...data.rates]" :key="f.now.code" :value="f.now" :tone="tones[f.now.code]">
+    <div v-for="(figures, i) in [data.totals, data.rates].filter((all) => all.length)" :key="i" class="tiles">
+      <FigureTile v-for="f in figures" :key="f.now.code" :value="f.now" :tone="tones[f.now.code]">
         <template v-if="f.before" #below>{{ data.period.before }} {{ f.before.text }}</template>
       </FigureTile>
     </div>
