@@ -167,6 +167,8 @@ type Organisation struct {
 	Initials string `json:"initials,omitempty"`
 	Closed   bool   `json:"closed,omitempty"`  // nothing new is sent there
 	Version  string `json:"version,omitempty"` // of the record, for the "seen" of a step
+
+	Population int64 `json:"population,omitempty"` // absent if nobody entered it
 }
 
 // OrganisationInput is a new organisation.
@@ -180,6 +182,8 @@ type OrganisationInput struct {
 	Phone  string `json:"phone,omitempty" maxLength:"20"`
 	Lng    int64  `json:"lng,omitempty"` // 1e-6 degree; 0 unknown
 	Lat    int64  `json:"lat,omitempty"`
+
+	Population int64 `json:"population,omitempty" minimum:"0" maximum:"10000000"` // 0 unknown
 }
 
 // OrganisationList is the whole tree of the box.

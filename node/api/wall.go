@@ -97,8 +97,20 @@ type WallPage struct {
 	Panels []string `json:"panels" required:"true" maxItems:"16"`
 }
 
+// WallTitleInput is what walls say of the centre.
+type WallTitleInput struct {
+	Name    string `json:"name,omitempty" maxLength:"24"`    // without one, walls name the centre after its organisation
+	Welcome string `json:"welcome,omitempty" maxLength:"40"` // for the layout of visitors
+}
+
+// WallTitle is the title band of the walls.
+type WallTitle struct {
+	WallTitleInput
+	Emblem string `json:"emblem,omitempty"` // version of the picture at /wall/emblem
+}
+
 // WallSnapshot is everything that the wall shows. It holds no personal
-// data and no free text.
+// data and no free text of a matter.
 type WallSnapshot struct {
 	Seq        uint64 `json:"seq"`
 	ServerTime int64  `json:"server_time"`
@@ -107,6 +119,7 @@ type WallSnapshot struct {
 	// Of is whose figures these are: the box's own tenant, or one below it.
 	Of           string        `json:"of"`
 	OfName       string        `json:"of_name"`
+	Title        WallTitle     `json:"title"`
 	Screen       WallScreen    `json:"screen"`
 	Sections     []WallSection `json:"sections"` // all matters together, then each kind
 	Places       []WallPlace   `json:"places"`   // townships of a county, villages of a township
@@ -123,7 +136,7 @@ type WallSnapshot struct {
 	Situation *SituationSummary `json:"situation,omitempty"`
 	Mediation WallMediation     `json:"mediation"`
 	ToDecide  int64             `json:"to_decide"` // matters on which boxes acted apart
-	Outline   string            `json:"outline"`   // version of the imported outlines, "" for the schematic map
+	Outline   string            `json:"outline"`   // version of the imported outlines, "" for none
 	BaseMap   string            `json:"base_map"`  // version of the base map, "" for none
 
 	// Warnings are those in force, the gravest first.

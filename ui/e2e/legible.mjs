@@ -1,10 +1,10 @@
 // Measures every page of a wall, at every supported size and in both languages.
-// No text may cover another or a marker, be cut off, stand on a bezel or be too small to read.
+// No text may cover another or a marker, be cut off, stand on a bezel or be too small to read, and no page may be a quarter empty.
 import { assert, person, until } from './kit.mjs'
 import { look } from './picture.mjs'
 
 export const seamless = { columns: 0, rows: 0, bezel_um: 0, pitch_um: 0, seat_cm: 0 }
-const walls = [
+export const walls = [
   ...[[1920, 1080], [2560, 1080], [3840, 1080], [3840, 2160], [5760, 1080], [5760, 2160], [7680, 1080], [7680, 2160], [1080, 1920],
     [1366, 768], [1920, 1200], [1440, 1080]]
     .map(([width, height]) => ({ width, height, geometry: seamless, font: (26 * Math.min(width, height)) / 1080 })),
@@ -14,7 +14,7 @@ const walls = [
 ]
 
 /** Runs in the browser. Turns to the next page, and returns what is wrong with it. */
-async function measureNextPage({ geometry, font, alarms }) {
+export async function measureNextPage({ geometry, font, alarms }) {
   window.dispatchEvent(new KeyboardEvent('keydown', { key: 'ArrowRight' }))
   await new Promise((drawn) => requestAnimationFrame(() => requestAnimationFrame(drawn))) // Panels learn their size in the first frame.
   const all = (selector) => [...document.querySelectorAll(selector)]
@@ -63,15 +63,39 @@ async function measureNextPage({ geometry, font, alarms }) {
     faults.push(...covered.map((b) => `${a.name} covers ${b.name ?? 'a bezel'}`))
   }
   if (all('.panel').map((p) => p.getBoundingClientRect()).some((r) => less(common(r, screen), r))) faults.push('a panel runs over')
-  const cards = all('.star button, .hub').map((card) => card.getBoundingClientRect())
-  if (cards.some((a) => cards.some((b) => a !== b && some(common(a, b))))) faults.push('the cards of townships overlap')
+  const holds = (tile, r) => !less(common(r, tile.getBoundingClientRect()), r)
+  for (const { name, rect, node } of things) {
+    const tile = node?.parentElement?.closest('.tile')
+    if (tile && !holds(tile, rect)) faults.push(`${name} runs out of its tile`)
+  }
   if (all('.map').length) {
     if (!all('.label').length) faults.push('the map has no names')
     if (all('.area.grave, .area.silent').length !== all('.label.grave, .label.silent').length) faults.push('a place in trouble has no name')
     if (all('.gauge.warns').length !== alarms) faults.push(`${all('.gauge.warns').length} gauges warn, not ${alarms}`)
   }
-  return { page: document.querySelector('.page').dataset.page, faults }
+
+  // Text, pictures, tiles, bars and the plots of charts fill a page. Frames, backgrounds and a map's grid lines do not.
+  const drawn = all('.wall img, .base, .tile, .land .area, .bars li i, .chart, .rings svg, .stages svg, .alarm, .incident .what')
+  const filled = [...things.filter((x) => x.node).map((x) => x.rect), ...drawn.map((x) => visible(x.getBoundingClientRect(), x))]
+  return { page: document.querySelector('.page').dataset.page, faults, filled: filled.filter(some).map((r) => r.toJSON()) }
 }
+
+/**
+ * Returns the share of a screen that is empty. A point is empty if it lies in a square without content whose side is a seventh
+ * of the screen's shorter one. That is about four lines of text, so gaps between rows and panels do not count, and holes do.
+ */
+export function emptyShare(filled, { width, height }) {
+  const side = 7 // cells of a square
+  const cell = Math.min(width, height) / (7 * side)
+  const [columns, rows] = [width, height].map((length) => Math.round(length / cell))
+  const range = (from, to) => Array.from({ length: Math.max(0, to - from) }, (_, i) => from + i)
+  const cellsOf = (left, top, right, bottom) => range(top, bottom).flatMap((y) => range(left, right).map((x) => y * columns + x))
+  const used = new Set(filled.flatMap((r) => cellsOf(...[r.left, r.top, r.right, r.bottom].map((px) => Math.round(px / cell)))))
+  const squares = range(0, rows - side + 1).flatMap((y) => range(0, columns - side + 1).map((x) => cellsOf(x, y, x + side, y + side)))
+  return new Set(squares.filter((square) => !square.some((i) => used.has(i))).flat()).size / (columns * rows)
+}
+/** These must be three quarters full: the usual wall and the broad one. */
+const mustBeFull = ['1920x1080', '7680x2160']
 
 /** An emergency alarm holds the wall on one page, and one may ring at any moment when a deadline passes. */
 const withoutEmergencyAlarms = (snapshot) => ({ ...snapshot, alarms: snapshot.alarms.filter((a) => a.level > 1) })
@@ -80,9 +104,10 @@ const withoutEmergencyAlarms = (snapshot) => ({ ...snapshot, alarms: snapshot.al
  * Opens a command room's wall and fails with all its faults. `ready` is a selector to wait for, and `alarms` how many gauges warn.
  * With `ringing` it measures the page that an emergency alarm holds, and otherwise all pages. `change` rewrites what the box says.
  */
-export async function assertLegible({ url, context }, name, { ready, alarms = 0, ringing = false, change = (snapshot) => snapshot }) {
+export async function assertLegible({ url, context }, name, options) {
+  const { ready, layout, pages = 5, alarms = 0, ringing = false, change = (snapshot) => snapshot } = options
   const admin = await person(url, 'sysadmin')
-  const settings = { name, room: true }
+  const settings = { name, layout, room: true }
   const display = (await admin('POST', '/displays', settings)).body
   const wall = await (await context({ deviceScaleFactor: process.env.LOOK ? 0.5 : 0.1 })).newPage() // Fewer pixels are painted sooner.
   await wall.route('**/wall/snapshot?*', async (route) => {
@@ -105,9 +130,11 @@ export async function assertLegible({ url, context }, name, { ready, alarms = 0,
         const value = (key) => parseFloat(getComputedStyle(document.querySelector('.wall')).getPropertyValue(key))
         return value('--rows') === rows && value('--high') === innerHeight && Number(document.querySelector('main').dataset.sheets)
       }, geometry.rows || 1))
-      assert(ringing || sheets >= 5, `the wall has ${sheets} pages at ${size}`)
+      assert(ringing || sheets >= pages, `the wall has ${sheets} pages at ${size}`)
       for (let sheet = 0; sheet < sheets; sheet++) {
-        const { page, faults } = await wall.evaluate(measureNextPage, { geometry, font, alarms })
+        const { page, faults, filled } = await wall.evaluate(measureNextPage, { geometry, font, alarms })
+        const empty = !geometry.rows && mustBeFull.includes(`${width}x${height}`) ? emptyShare(filled, { width, height }) : 0
+        if (empty > 1 / 4) faults.push(`${Math.round(100 * empty)} % of the page ${page} are empty`)
         for (const fault of faults) found.set(fault, new Set(found.get(fault)).add(size))
         if (faults.length || !i) await look(wall, `wall-${name}-${size}-${page}-${sheet}`)
       }

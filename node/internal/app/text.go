@@ -8,7 +8,9 @@ import (
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/core/ledger"
 	"github.com/fengqiao/fengqiao/node/internal/core/matter"
+	"github.com/fengqiao/fengqiao/node/internal/core/released"
 	"github.com/fengqiao/fengqiao/node/internal/core/view"
+	"github.com/fengqiao/fengqiao/node/internal/lib/errs"
 	"github.com/fengqiao/fengqiao/node/internal/lib/seal"
 )
 
@@ -65,6 +67,24 @@ func (r Records) Entry(record *domain.Record) Text {
 
 func (r Records) asBox(record *domain.Record) Text {
 	return Text{record: record, open: r.core.For(r.core.Ledger.SystemCaller(record.Custodian)).Open}
+}
+
+// RetellsWithheld reports whether a record repeats text of a matter that is restricted or erased by now.
+func (r Records) RetellsWithheld(record *domain.Record) (bool, error) {
+	_, excerpts, err := r.core.Matters.ExcerptsOf(record)
+	for _, excerpt := range excerpts {
+		origin, err := r.Record(excerpt.From)
+		if errors.Is(err, errs.ErrNotFound) {
+			continue // The matter has not reached this box.
+		}
+		if err != nil {
+			return false, err
+		}
+		if def, _ := r.core.Ledger.Policy.Load().Definition(origin.Definition); released.Withheld(def, origin) {
+			return true, nil
+		}
+	}
+	return false, err
 }
 
 // Watch is for a feature that keeps a record's text in memory. The function that it returns reports whether that text is outdated,

@@ -203,16 +203,20 @@ func (s *seeder) setUp(rows []service.Division) error {
 	return s.found()
 }
 
-// telephones gives the centres the numbers under which others reach them.
+// telephones gives the centres the numbers under which others reach them, and the villages an invented population.
 func (s *seeder) telephones() error {
 	for i, o := range assembly.Of(s.box).Features.MasterData.Organisations().Items {
 		number := numberOf(o.Code, o.Level, i)
 		if number == "" {
 			continue
 		}
+		fields := map[string]any{"phone": number}
+		if o.Level == domain.LevelVillage {
+			fields["population"] = int64(1200 + i*731%2600)
+		}
 		id, err := envelope.ParseRecordID(o.Record)
 		if err == nil {
-			_, err = s.box.Step(s.ctx, s.box.Technician(), id, "amend", "", values(map[string]any{"phone": number}))
+			_, err = s.box.Step(s.ctx, s.box.Technician(), id, "amend", "", values(fields))
 		}
 		if err != nil {
 			return err

@@ -3927,8 +3927,8 @@ export interface paths {
          */
         post: operations["importOutlines"];
         /**
-         * Bring the schematic map back
-         * @description Bring the schematic map back. For system_admin.
+         * Remove the outlines
+         * @description Remove the outlines. For system_admin.
          */
         delete: operations["removeOutlines"];
         options?: never;
@@ -6496,6 +6496,34 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/wall/emblem": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * The centre's emblem
+         * @description The centre's emblem. For duty_officer, leader, system_admin.
+         */
+        get: operations["getWallEmblem"];
+        /**
+         * Upload the centre's emblem (PNG or JPEG)
+         * @description Upload the centre's emblem (PNG or JPEG). For system_admin.
+         */
+        put: operations["setWallEmblem"];
+        post?: never;
+        /**
+         * Show no emblem
+         * @description Show no emblem. For system_admin.
+         */
+        delete: operations["removeWallEmblem"];
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/wall/events": {
         parameters: {
             query?: never;
@@ -6633,6 +6661,30 @@ export interface paths {
          */
         get: operations["getWall"];
         put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/wall/title": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * The centre's name, emblem and welcome line
+         * @description The centre's name, emblem and welcome line. For duty_officer, leader, system_admin.
+         */
+        get: operations["getWallTitle"];
+        /**
+         * Set the centre's name and the welcome line for visitors
+         * @description Set the centre's name and the welcome line for visitors. For duty_officer, leader, system_admin.
+         */
+        put: operations["setWallTitle"];
         post?: never;
         delete?: never;
         options?: never;
@@ -9409,6 +9461,7 @@ export interface components {
             parent?: string;
             phone?: string;
             pinyin?: string;
+            population?: number;
             record: string;
             version?: string;
         };
@@ -9422,6 +9475,7 @@ export interface components {
             name: string;
             parent: string;
             phone?: string;
+            population?: number;
         };
         OrganisationList: {
             items: components["schemas"]["Organisation"][];
@@ -11335,10 +11389,17 @@ export interface components {
             village: string;
             village_name: string;
         };
+        WallExample: {
+            points: string;
+            result?: string;
+            title: string;
+            type: string;
+        };
         WallFigure: {
             id: string;
             n: number;
             note?: string;
+            of?: number;
             text: string;
             title: string;
         };
@@ -11408,12 +11469,15 @@ export interface components {
             success: number;
         };
         WallOutlook: {
+            example?: components["schemas"]["WallExample"];
             forces: components["schemas"]["WallForce"][];
             hours: number[];
             marks: components["schemas"]["WallMark"][];
             mediation: components["schemas"]["WallFigure"][];
+            profile: components["schemas"]["WallProfile"];
             rates: components["schemas"]["WallFigure"][];
             week: components["schemas"]["WallDay"][];
+            year?: components["schemas"]["WallYear"];
         };
         WallOverdue: {
             clock_title: string;
@@ -11453,6 +11517,12 @@ export interface components {
             reported?: null | number;
             waits?: number;
             yellow?: null | number;
+        };
+        WallProfile: {
+            population?: number;
+            units: {
+                [key: string]: number;
+            };
         };
         WallRunning: {
             at: number;
@@ -11515,6 +11585,7 @@ export interface components {
             server_time: number;
             silent: string[];
             situation?: components["schemas"]["SituationSummary"];
+            title: components["schemas"]["WallTitle"];
             to_decide: number;
             warnings?: components["schemas"]["Warning"][];
         };
@@ -11531,12 +11602,32 @@ export interface components {
             task?: string;
             unsigned?: string;
         };
+        WallTitle: {
+            emblem?: string;
+            name?: string;
+            welcome?: string;
+        };
+        WallTitleInput: {
+            name?: string;
+            welcome?: string;
+        };
         WallToday: {
             closed: number;
             open: number;
             overdue: number;
             reported: number;
             unknown?: boolean;
+        };
+        WallYear: {
+            closed: {
+                [key: string]: number;
+            };
+            disputes: components["schemas"]["FacetCount"][];
+            events: components["schemas"]["FacetCount"][];
+            figures: components["schemas"]["WallFigure"][];
+            /** @enum {string} */
+            step: "month" | "week" | "day";
+            trend: components["schemas"]["WallDay"][];
         };
         Warning: {
             at: number;
@@ -26641,6 +26732,120 @@ export interface operations {
             };
         };
     };
+    getWallEmblem: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "image/png": string;
+                };
+            };
+            401: components["responses"]["401"];
+            403: components["responses"]["403"];
+            503: components["responses"]["503"];
+            /** @description Problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    setWallEmblem: {
+        parameters: {
+            query?: never;
+            header: {
+                "Idempotency-Key": string;
+                "X-CSRF-Token": string;
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/octet-stream": string;
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["WallTitle"];
+                };
+            };
+            400: components["responses"]["400"];
+            401: components["responses"]["401"];
+            403: components["responses"]["403"];
+            409: components["responses"]["409"];
+            413: components["responses"]["413"];
+            422: components["responses"]["422"];
+            429: components["responses"]["429"];
+            503: components["responses"]["503"];
+            /** @description Problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    removeWallEmblem: {
+        parameters: {
+            query?: never;
+            header: {
+                "Idempotency-Key": string;
+                "X-CSRF-Token": string;
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description No Content */
+            204: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+            400: components["responses"]["400"];
+            401: components["responses"]["401"];
+            403: components["responses"]["403"];
+            409: components["responses"]["409"];
+            413: components["responses"]["413"];
+            422: components["responses"]["422"];
+            429: components["responses"]["429"];
+            503: components["responses"]["503"];
+            /** @description Problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
     streamWall: {
         parameters: {
             query?: never;
@@ -26934,6 +27139,88 @@ export interface operations {
             401: components["responses"]["401"];
             403: components["responses"]["403"];
             422: components["responses"]["422"];
+            503: components["responses"]["503"];
+            /** @description Problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    getWallTitle: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    /** @description The version to send as If-Match. */
+                    ETag?: string;
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["WallTitle"];
+                };
+            };
+            401: components["responses"]["401"];
+            403: components["responses"]["403"];
+            503: components["responses"]["503"];
+            /** @description Problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    setWallTitle: {
+        parameters: {
+            query?: never;
+            header: {
+                "Idempotency-Key": string;
+                "X-CSRF-Token": string;
+                /** @description The version on which the change is based: the ETag of a read, or the version of an item in a list. If it is out of date, nothing is saved and the answer is 409 changed_meanwhile. Without it nothing is checked. */
+                "If-Match"?: string;
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["WallTitleInput"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    /** @description The version to send as If-Match. */
+                    ETag?: string;
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["WallTitle"];
+                };
+            };
+            400: components["responses"]["400"];
+            401: components["responses"]["401"];
+            403: components["responses"]["403"];
+            409: components["responses"]["409"];
+            413: components["responses"]["413"];
+            422: components["responses"]["422"];
+            429: components["responses"]["429"];
             503: components["responses"]["503"];
             /** @description Problem */
             default: {

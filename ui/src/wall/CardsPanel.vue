@@ -10,7 +10,7 @@ const { data } = inject(feedKey)!
 
 <template>
   <WallPanel :title="t('wall.cards.title')" class="list cards">
-    <ul v-if="data.cards?.length">
+    <ul>
       <li v-for="c in data.cards" :key="c.name">
         <p>
           <b>{{ c.name }}</b>
@@ -19,6 +19,5 @@ const { data } = inject(feedKey)!
         </p>
       </li>
     </ul>
-    <p v-else class="none">✓ {{ t('wall.cards.none') }}</p>
   </WallPanel>
 </template>

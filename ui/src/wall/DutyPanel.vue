@@ -11,7 +11,7 @@ const people = computed(() => (data.duty?.slot ? crewOf(data.duty) : []))
 </script>
 
 <template>
-  <WallPanel class="duty">
+  <WallPanel :title="t('wall.duty.title')" class="duty">
     <template v-if="data.duty?.slot">
       <p class="shift soft">{{ data.duty.slot }} · {{ t(`wall.duty.state.${data.duty.state}`) }}</p>
       <p v-for="(p, i) in people" :key="i" class="person">

@@ -12,16 +12,11 @@ const { data } = inject(feedKey)!
 const hour = computed(() => Math.floor(clockHour(serverNow.value)))
 const columns = computed(() => Array.from({ length: 24 }, (_, h) => ({
   n: h <= hour.value ? data.outlook?.hours[h] : undefined,
-  name: h % 6 ? '' : t('wall.hours.at', { n: h }),
+  name: t('wall.hours.at', { n: h }),
   look: h === hour.value ? 'now' : '',
 })))
 </script>
 
 <template>
-  <WallPanel class="hours">
-    <p v-if="data.outlook" class="soft" :class="{ early: hour < 12 }">
-      {{ t('wall.hours.title', { n: Math.max(...data.outlook.hours) }) }}
-    </p>
-    <ColumnChart :columns="columns" />
-  </WallPanel>
+  <WallPanel :title="t('wall.hours.title')" class="hours"><ColumnChart :columns="columns" /></WallPanel>
 </template>

@@ -7,12 +7,13 @@ import { urgencyMark } from './palette'
 import WallPanel from './WallPanel.vue'
 import { subject, when } from './text'
 
+defineProps<{ visitors: boolean }>()
 const { data } = inject(feedKey)!
 </script>
 
 <template>
   <WallPanel :title="t('wall.live.title')" class="list live">
-    <ul v-if="data.live?.length">
+    <ul>
       <li v-for="e in data.live" :key="e.id" :data-record="e.id">
         <p><b>{{ subject(e) }}</b><time>{{ when(e.at, serverNow) }}</time></p>
         <p>
@@ -20,10 +21,9 @@ const { data } = inject(feedKey)!
           <em v-if="urgencyMark[e.urgency]" :class="urgencyMark[e.urgency].tone">
             {{ urgencyMark[e.urgency].shape }} {{ t(`wall.urgency.${e.urgency}`) }}
           </em>
-          <span class="soft">{{ e.state_title }}</span>
+          <span v-if="!visitors" class="soft">{{ e.state_title }}</span>
         </p>
       </li>
     </ul>
-    <p v-else class="none">{{ t('wall.live.none') }}</p>
   </WallPanel>
 </template>

@@ -5,19 +5,18 @@ import { unit } from './frame'
 import { glyphs } from './marks'
 import type { Sign } from './signs'
 
-/** exact: places have their true size, so that of an emergency may be smaller than its name and needs a ground of its own. */
-const props = defineProps<{ signs: Sign[]; exact: boolean }>()
+const props = defineProps<{ signs: Sign[] }>()
+defineEmits<{ pick: [string] }>()
 const names = computed(() => props.signs.filter((s) => s.sort === 'name'))
 const gauges = computed(() => props.signs.filter((s) => s.sort === 'gauge'))
 const away = (s: Sign) => Math.hypot(s.x - s.site[0], s.y - s.site[1]) / unit.value
-const lit = computed(() => names.value.filter((s) => s.look === 'grave' && (props.exact || away(s) > 10)))
-const frameOf = ({ x, y, half }: Sign) => ({ x: x - half.x, y: y - half.y, width: 2 * half.x, height: 2 * half.y, rx: 8 * unit.value })
+function frameOf({ x, y, half }: Sign, rim = 0) {
+  const [across, down] = [half.x - rim * unit.value, half.y - rim * unit.value]
+  return { x: x - across, y: y - down, width: 2 * across, height: 2 * down, rx: 6 * unit.value }
+}
 
-/** leaders tie what had to move far to its site. On a schematic map they stop short of the name that stands there. */
-const leaders = computed(() => props.signs.filter((s) => away(s) > 58).map((s) => {
-  const part = props.exact || s.sort === 'name' ? 1 : 1 - 32 / away(s)
-  return `M${s.x},${s.y}l${(s.site[0] - s.x) * part},${(s.site[1] - s.y) * part}`
-}).join(''))
+/** leaders tie what had to move to its site. */
+const leaders = computed(() => props.signs.filter((s) => away(s) > (s.plate ? 16 : 40)).map((s) => `M${s.x},${s.y}L${s.site}`).join(''))
 
 /** shapes has one path for all of a sort: thousands of elements would hold the page up. */
 const shapes = computed(() => {
@@ -31,14 +30,21 @@ const shapes = computed(() => {
 
 <template>
   <path class="leader" :d="leaders" />
-  <rect v-for="(s, i) in lit" :key="i" class="halo" v-bind="frameOf(s)" />
+  <template v-for="s in names" :key="s.code">
+    <rect v-if="s.plate" class="area" :class="s.look" :fill="s.fill" v-bind="frameOf(s, 3)" @click="$emit('pick', s.code!)" />
+    <!-- An outline may be smaller than its name, so that of an emergency gets a ground of its own. -->
+    <rect v-else-if="s.look === 'grave'" class="halo" v-bind="frameOf(s)" />
+  </template>
   <path v-for="(d, sort) in shapes" :key="sort" class="mark" :class="sort" :d="d" :transform="`scale(${unit})`" />
   <g v-for="(s, i) in gauges" :key="i" class="gauge" :class="{ warns: s.alarm }">
     <rect v-bind="frameOf(s)" />
     <text :x="s.x" :y="s.y + 10 * unit">{{ s.text }}</text>
   </g>
-  <text v-for="(s, i) in names" :key="i" class="label" :class="s.look" :x="s.x" :y="s.y + (s.figure ? 25 : 10) * unit">
+  <text
+    v-for="s in names" :key="s.code" class="label" :class="[s.look, { plate: s.plate }]" :x="s.x"
+    :y="s.y + (s.figure && !s.plate ? 25 : 10) * unit"
+  >
     <tspan>{{ s.text }}</tspan>
-    <tspan class="figure" :x="s.x" :dy="-27 * unit">{{ s.figure }}</tspan>
+    <tspan class="figure" v-bind="s.plate ? { dx: 8 * unit } : { x: s.x, dy: -27 * unit }">{{ s.figure }}</tspan>
   </text>
 </template>

@@ -1,119 +1,78 @@
 <script setup lang="ts">
-// The map: places as cells that meet, or by their imported outlines, lit by what is open there.
-// It is drawn as vectors, so a wall of any size costs the same. A press tells of a place.
-import { computed, inject, ref, shallowRef, useTemplateRef, watch } from 'vue'
+// The places, coloured by their matters. The map claims only what it knows: places with an outline or a position are drawn
+// there, and the others are tiles. A press tells of a place.
+import { computed, inject, ref, useTemplateRef, watch } from 'vue'
 import { serverNow } from '../shared/live'
-import { lazy } from '../shared/pending'
-import { bezelsOf, useBox } from './box'
+import { useBox } from './box'
 import type { Section } from './feed'
-import { geometry, size, unit } from './frame'
+import { unit } from './frame'
 import { t } from './i18n'
 import { feedKey } from './keys'
-import { placed, short, type Rect } from './labels'
-import { centred, mercator, originOf, outlined, schematic, type Outlines, type Point, type Site } from './land'
-import MapMarks from './MapMarks.vue'
-import { glyphs, type Mark } from './marks'
-import { classOf, shades } from './palette'
-import { markSign, nameSign, type Sign } from './signs'
+import { short } from './labels'
+import { landOf, type Outlines, type Site } from './land'
+import MapLand from './MapLand.vue'
+import MapTiles from './MapTiles.vue'
+import { glyphs, type Mark, type Shown } from './marks'
+import { classOf, scaleOf, shades } from './palette'
 import { when } from './text'
 import WallPanel from './WallPanel.vue'
 
-const BaseMap = lazy(() => import('./BaseMap.vue'))
-/** help: the page is about an emergency, so shelters and cameras stand on it. */
-const props = defineProps<{ section: Section; help?: boolean }>()
+const props = defineProps<{ section: Section; page: string }>()
 const emit = defineEmits<{ open: [string] }>()
 const { data, outlines } = inject(feedKey)!
-const element = useTemplateRef<HTMLElement>('target')
-const box = useBox(element)
+const box = useBox(useTemplateRef('target'))
 
-const sitesText = computed(() => JSON.stringify(data.places!.map(({ code, lng, lat }) => ({ code, lng, lat }))
-  .sort((a, b) => a.code.localeCompare(b.code))))
-const sites = computed(() => JSON.parse(sitesText.value) as Site[]) // the same while only figures change
-const drawn = computed(() => (data.of === data.box?.organisation ? (outlines.value as Outlines | null) : null))
-const onBase = computed(() => !!data.base_map && sites.value.some((s) => s.lng))
-const land = computed(() => {
-  if (!sites.value.length) return undefined
-  const real = drawn.value && outlined(sites.value, drawn.value)
-  return real?.areas.length ? real : onBase.value ? centred(sites.value) : schematic(sites.value)
-})
-
-const fit = computed(() => {
-  const { x, y, width, height } = land.value?.box ?? { x: 0, y: 0, width: 1, height: 1 }
-  const rim = 16 * unit.value
-  const scale = Math.max(1e-6, Math.min((box.value.width - rim) / width, (box.value.height - rim) / height))
-  const centre: Point = [x + width / 2, y + height / 2]
-  return { scale, centre, left: box.value.width / 2 - centre[0] * scale, top: box.value.height / 2 - centre[1] * scale }
-})
-const px = ([x, y]: Point): Point => [fit.value.left + x * fit.value.scale, fit.value.top + y * fit.value.scale]
+const county = computed(() => data.places!.some((p) => p.level === 'township'))
+/** yearly: the page is about twelve months of work, so places show what was closed there. */
+const yearly = computed(() => props.page === 'profile')
+const counts = computed(() => (yearly.value ? data.outlook?.year?.closed ?? {} : props.section.open))
+const counted = computed(() => data.places!.some((p) => counts.value[p.code]))
+const scale = computed(() => scaleOf(county.value, yearly.value))
+const title = computed(() =>
+  t(`wall.map.${county.value ? 'towns' : 'villages'}.${counted.value ? (yearly.value ? 'closed' : 'open') : 'all'}`))
 
 const grave = computed(() => new Set([
   ...(data.running ?? []).map((r) => r.place), ...(data.alarms ?? []).filter((a) => a.level === 1).map((a) => a.village),
 ]))
-const areas = computed(() => {
-  const most = Math.max(...data.places!.map((p) => props.section.open[p.code] ?? 0))
-  return (land.value?.areas ?? []).map((area) => {
-    const place = data.places!.find((p) => p.code === area.code)!
-    const open = props.section.open[area.code] ?? 0
-    const cut = place.level === 'township' && place.reach === 'silent'
-    const look = grave.value.has(area.code) ? 'grave' : cut ? 'silent'
-      : place.reach === 'none' ? 'none' : open && open === most ? 'most' : ''
-    const figure = cut ? `▲ ${place.as_of ? when(place.as_of, serverNow.value) : ''}` : look === 'none' ? '—' : String(open || '')
-    return { ...area, name: short(place.name), open, look, fill: shades[classOf(open, most)], figure }
-  })
-})
-
-const exact = computed(() => land.value?.sort !== 'schematic')
+const places = computed(() => data.places!.map((p): Shown => {
+  const n = counts.value[p.code] ?? 0
+  const shade = classOf(n, scale.value)
+  const cut = p.level === 'township' && p.reach === 'silent'
+  const look = grave.value.has(p.code) ? 'grave' : cut ? 'silent' : p.reach === 'none' ? 'none' : shade === shades.length - 1 ? 'most' : ''
+  const figure = cut ? `▲ ${p.as_of ? when(p.as_of, serverNow.value) : ''}` : look === 'none' ? '—' : counted.value ? String(n) : ''
+  return { code: p.code, name: county.value || !counted.value ? p.name : short(p.name), n, look, fill: shades[shade], figure }
+}))
+/** marks has shelters and cameras only on the pages about an emergency. */
 const marks = computed((): Mark[] => [
-  ...(data.live ?? []).filter((e) => e.tone === 'active' && e.urgency !== 'emergency' && (e.urgency === 'urgent' || exact.value))
-    .map((e) => ({ ...e, sort: e.urgency === 'urgent' ? 'urgent' : 'matter' })),
-  ...(data.outlook?.marks ?? []).filter((m) => props.help || m.sort === 'gauge'),
+  ...(data.live ?? []).filter((e) => e.tone === 'active' && e.urgency === 'urgent').map((e) => ({ ...e, sort: 'urgent' })),
+  ...(data.outlook?.marks ?? []).filter((m) => ['incident', 'duty'].includes(props.page) || m.sort === 'gauge'),
 ])
-function at({ lng, lat, village }: Omit<Mark, 'sort'>): Point | undefined {
-  const place = lng ? { lng, lat: lat! } : data.places!.find((p) => p.code === village && p.lng)
-  return place && land.value && px(land.value.at(place.lng, place.lat))
-}
-/** ways begin in a village, or in the middle of the township. Their marker stands half way: the wall follows nobody. */
-const ways = computed(() => {
-  const goal = land.value?.areas.find((a) => a.code === data.incident?.village)
-  if (!goal) return []
-  return data.incident!.units.filter((u) => u.departed_at && !u.arrived_at && !u.done_at).flatMap((u, i) => {
-    const [from, to] = [u.from ? at({ village: u.from }) : px(fit.value.centre), px(goal.middle)]
-    if (!from || Math.hypot(to[0] - from[0], to[1] - from[1]) < 90 * unit.value) return []
-    const bend = (i % 2 ? -1 : 1) * (0.15 + 0.1 * (i >> 1))
-    const by = [(from[0] + to[0]) / 2 + (to[1] - from[1]) * bend, (from[1] + to[1]) / 2 - (to[0] - from[0]) * bend]
-    return [{ d: `M${from}Q${by} ${to}`, site: [0, 1].map((n) => (from[n] + 2 * by[n] + to[n]) / 4) as Point }]
-  })
+
+const sitesText = computed(() => JSON.stringify(data.places!.map(({ code, lng, lat }) => ({ code, lng, lat }))))
+const known = computed(() => landOf(JSON.parse(sitesText.value) as Site[], // the same while only figures change
+  data.of === data.box?.organisation ? (outlines.value as Outlines | null) : null, !!data.base_map))
+/** unnamed are places whose position left no room for their name at this size. They become tiles. */
+const unnamed = ref<string[]>([])
+watch([known, () => Math.round(box.value.width), () => Math.round(box.value.height), unit], () => { unnamed.value = [] })
+/** land needs a ground, except in an emergency: there it matters what lies near, and bare positions tell that. */
+const land = computed(() => {
+  const all = known.value
+  if (all?.sort === 'positions') return props.page === 'incident' && !unnamed.value.length ? all : undefined
+  if (all?.sort === 'based' && yearly.value) return undefined
+  return all && { ...all, areas: all.areas.filter((a) => !unnamed.value.includes(a.code)) }
 })
-/** located has every gauge, and one marker of each sort on a spot. */
-const located = computed(() => [...new Map([
-  ...ways.value.map(({ site }) => ({ mark: { sort: 'moving' } as Mark, site, exact: true })),
-  ...marks.value.flatMap((mark) => {
-    const site = at(mark)
-    return site ? [{ mark, site, exact: exact.value && !!mark.lng }] : []
-  }),
-].map((m, i) => [m.mark.reading ? i : `${m.mark.sort} ${m.site}`, m])).values()])
-const sorts = computed(() => Object.keys(glyphs).filter((sort) => located.value.some((m) => m.mark.sort === sort)))
-const dots = computed(() => located.value.filter((m) => m.exact && m.mark.reading)
-  .map(({ site: [x, y], mark }) => ({ x, y, half: { x: 9 * unit.value, y: 9 * unit.value }, warns: mark.warns })))
-
-const credit = ref('')
-/** fixed is what labels keep off. It is measured once the legend is drawn. */
-const fixed = shallowRef<Rect[]>([])
-watch([box, size, geometry, sorts, grave, land, credit], () => {
-  const lines = [...element.value!.querySelectorAll<HTMLElement>('.legend > span')].map((line) => {
-    const half = { x: line.offsetWidth / 2, y: line.offsetHeight / 2 }
-    return { x: line.offsetLeft + half.x, y: line.offsetTop + half.y, half }
-  })
-  fixed.value = [...bezelsOf(element.value!), ...lines]
-}, { flush: 'post' })
-
-const weight = (a: { look: string; open: number }) => (a.look === 'grave' ? 2e9 : a.look === 'silent' ? 1e9 : a.open)
-/** turn is the order in which signs choose: places in trouble and gauges that warn, other names, urgent matters, the rest. */
-const turn = (s: Sign) => (s.alarm && s.text ? 0 : s.sort === 'name' ? 1 : s.alarm ? 2 : 3)
-const signs = computed(() => placed([
-  ...[...areas.value].sort((a, b) => weight(b) - weight(a)).map((a) => nameSign(px(a.middle), a)),
-  ...located.value.map((m) => markSign(m.site, m.mark, m.exact)),
-].sort((a, b) => turn(a) - turn(b)), { ...box.value, taken: [...fixed.value, ...dots.value] }))
+const isDrawn = (code?: string) => !!land.value?.areas.some((a) => a.code === code)
+const tiles = computed(() => places.value.filter((p) => !isDrawn(p.code)))
+const tileMarks = computed(() => marks.value.filter((m) => !land.value || (!m.lng && !isDrawn(m.village))))
+/** below is the height of the tiles below a map, in px. */
+const below = computed(() => {
+  const n = tiles.value.length + tileMarks.value.filter((m) => m.reading).length
+  return Math.min(box.value.height / 2, Math.ceil(n / Math.max(1, Math.floor(box.value.width / unit.value / 150))) * 84 * unit.value)
+})
+const onMap = ref<string[]>([])
+const sorts = computed(() => Object.keys(glyphs).filter((sort) =>
+  (land.value && onMap.value.includes(sort))
+  || tileMarks.value.some((m) => m.sort === sort && tiles.value.some((p) => p.code === m.village))))
 
 const picked = ref('')
 const place = computed(() => data.places!.find((p) => p.code === picked.value))
@@ -127,39 +86,23 @@ function pick(code: string) {
 </script>
 
 <template>
-  <WallPanel class="mapping">
-    <div ref="target" class="map" :class="{ based: onBase }" :data-map="land?.sort">
-      <BaseMap
-        v-if="onBase && box.width" :key="data.base_map" :version="data.base_map!"
-        :centre="mercator(originOf(sites)).metres(fit.centre)" :resolution="1000 / fit.scale" @credit="credit = $event"
+  <WallPanel :title="title" class="mapping">
+    <template #aside>
+      <span v-if="places.some((p) => p.look === 'grave')"><i class="key grave" /> {{ t('wall.map.grave') }}</span>
+      <span v-for="sort in sorts" :key="sort">
+        <svg viewBox="-13 -13 26 26" aria-hidden="true"><path class="mark" :class="sort" :d="`M0,0${glyphs[sort]}`" /></svg>
+        {{ t(`wall.mark.${sort}`) }}
+      </span>
+      <span v-if="counted" class="scale">
+        <template v-for="(from, i) in scale" :key="from"><i class="key" :style="{ background: shades[i + 1] }" />{{ from }}+</template>
+      </span>
+    </template>
+    <div ref="target" class="map" :data-map="land?.sort ?? 'tiles'">
+      <MapLand
+        v-if="land" :land="land" :places="places" :marks="marks" @pick="pick" @sorts="onMap = $event"
+        @unnamed="unnamed = [...unnamed, ...$event]"
       />
-      <svg v-if="land && box.width" role="img" :aria-label="t('wall.map.title')">
-        <clipPath v-if="land.shore" id="shore"><path :d="land.shore" /></clipPath>
-        <g :transform="`translate(${fit.left} ${fit.top}) scale(${fit.scale})`">
-          <path class="glow" :d="land.shore" />
-          <g :clip-path="land.shore ? 'url(#shore)' : undefined">
-            <path v-for="a in areas" :key="a.code" class="area" :class="a.look" :d="a.path" :fill="a.fill" @click="pick(a.code)" />
-          </g>
-          <path class="inner" :d="land.inner" />
-          <path class="shore" :d="land.shore" />
-        </g>
-      </svg>
-      <svg v-if="land && box.width" class="above">
-        <path v-for="w in ways" :key="w.d" class="way" :d="w.d" />
-        <circle v-for="(d, i) in dots" :key="i" class="site" :class="{ warns: d.warns }" :cx="d.x" :cy="d.y" :r="d.half.x" />
-        <MapMarks :signs="signs" :exact="exact" />
-      </svg>
-      <p v-if="!land" class="none">{{ t('wall.map.none') }}</p>
-      <p v-else class="legend">
-        <span v-if="areas.some((a) => a.look === 'grave')"><i class="grave">■</i> {{ t('wall.map.grave') }}</span>
-        <span v-for="sort in sorts" :key="sort">
-          <svg viewBox="-13 -13 26 26" aria-hidden="true"><path class="mark" :class="sort" :d="`M0,0${glyphs[sort]}`" /></svg>
-          {{ t(`wall.mark.${sort}`) }}
-        </span>
-        <span>{{ t('wall.map.light') }}</span>
-        <span v-if="land.sort !== 'outlines'">{{ t('wall.map.schematic') }}</span>
-        <span v-if="onBase && credit" class="credit">{{ credit }}</span>
-      </p>
+      <MapTiles v-if="!land || below" :places="tiles" :marks="tileMarks" :style="land && { flex: `0 0 ${below}px` }" @pick="pick" />
     </div>
     <aside v-if="place" class="picked">
       <h3>{{ place.name }}</h3>

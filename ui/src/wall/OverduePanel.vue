@@ -14,7 +14,7 @@ defineProps<{ section: Section }>()
     :note="section.today.overdue ? t('wall.overdue.more', { n: section.today.overdue }) : ''"
     class="list overdue"
   >
-    <ul v-if="section.overdue.length">
+    <ul>
       <li v-for="r in section.overdue" :key="r.id">
         <p><b>{{ subject(r) }}</b><span>{{ r.village_name }}</span></p>
         <p>
@@ -23,6 +23,5 @@ defineProps<{ section: Section }>()
         </p>
       </li>
     </ul>
-    <p v-else class="none">✓ {{ t('wall.overdue.none') }}</p>
   </WallPanel>
 </template>

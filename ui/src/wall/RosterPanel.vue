@@ -14,13 +14,12 @@ const shifts = computed(() => (data.roster ?? []).filter((s) => s.start !== data
 
 <template>
   <WallPanel :title="t('wall.roster.title')" class="list roster">
-    <ul v-if="shifts.length">
+    <ul>
       <li v-for="s in shifts" :key="s.start">
         <p><b>{{ weekday(s.start) }} {{ nameOf(s.slot) }}</b></p>
         <p v-if="!s.staff.length" class="amber"><span>▲ {{ t('wall.duty.uncovered') }}</span></p>
         <p v-else class="soft"><span>{{ crewOf(s).map((p) => p.name).join(t('mark.and')) || '–' }}</span></p>
       </li>
     </ul>
-    <p v-else class="none amber">▲ {{ t('wall.roster.none') }}</p>
   </WallPanel>
 </template>

@@ -8,7 +8,7 @@ import { t } from './i18n'
 import WallPanel from './WallPanel.vue'
 import { when } from './text'
 
-const props = defineProps<{ places: Place[] }>()
+const props = defineProps<{ places: Place[]; visitors: boolean }>()
 defineEmits<{ open: [string] }>()
 const weight = { silent: 2, here: 1, live: 1, none: 0 }
 const rows = computed(() =>
@@ -34,7 +34,7 @@ function state(p: Place): string {
         <p>
           <button type="button" :disabled="p.reach === 'none'" @click="$emit('open', p.code)">{{ p.name }}</button>
           <span>{{ t('wall.towns.open') }} <b>{{ figure(p.open) }}</b></span>
-          <span :class="{ red: p.overdue }">{{ t('wall.towns.overdue') }} <b>{{ figure(p.overdue) }}</b></span>
+          <span v-if="!visitors" :class="{ red: p.overdue }">{{ t('wall.towns.overdue') }} <b>{{ figure(p.overdue) }}</b></span>
         </p>
         <p><em :class="p.reach === 'silent' ? 'amber' : 'soft'">{{ state(p) }}</em></p>
       </li>

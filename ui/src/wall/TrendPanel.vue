@@ -8,7 +8,7 @@ import WallPanel from './WallPanel.vue'
 const props = defineProps<{ section: Section }>()
 const columns = computed(() => props.section.trend.map((d, i, all) => ({
   n: d.unknown ? undefined : d.reported,
-  name: i % 10 ? '' : d.date,
+  name: d.date,
   look: i === all.length - 1 ? 'now' : '',
 })))
 const sum = (key: 'reported' | 'closed') => props.section.trend.reduce((n, d) => n + d[key], 0)

@@ -6,17 +6,20 @@ import { checkSound, ring, silent, useSound } from '../shared/sound'
 import AlarmBanner from './AlarmBanner.vue'
 import { muted, useBell } from './bell'
 import { useBox } from './box'
-import { cameras, followCameras } from './cameras'
+import { followCameras } from './cameras'
 import { isNight, lightAt, sweeps, useCare } from './care'
-import { useBeat, useFeed, useOutlines, type WallRunning } from './feed'
+import { companionsOf } from './companions'
+import { useBeat, useFeed, useOutlines, type Snapshot, type WallRunning } from './feed'
 import { geometry, none, size, squeezed, useFrame } from './frame'
 import { t } from './i18n'
 import { feedKey } from './keys'
 import PageView from './PageView.vue'
 import PairingCode from './PairingCode.vue'
+import { panelsOf } from './panels'
 import { framed, previewed } from './preview'
 import { useLinger, useRotation } from './rotation'
 import RunningBand from './RunningBand.vue'
+import TitleBand from './TitleBand.vue'
 import WarningBand from './WarningBand.vue'
 import { date, names, seconds, span, subject, weekday, when } from './text'
 
@@ -48,17 +51,22 @@ const faults = computed(() => [
 ].filter(Boolean))
 const incidentPage = { id: 'incident', panels: ['map', 'scene', 'incident'] }
 followCameras(() => (data.incident?.title ? data.incident.id : undefined))
-/** sceneless: nobody counted, called out or photographed anything yet, no camera is near, and the map takes that room. */
-const sceneless = computed(() => !data.incident?.response && !data.incident?.picture && !data.incident?.turnout && !cameras.value.length)
-/** pages have that of an emergency second while one runs, and the county's lines at the county alone. */
-const pages = computed(() => {
+/** planned has the page of an emergency second while one runs, and the county's lines at the county alone. */
+const planned = computed(() => {
   if (previewed.value) return [previewed.value]
-  const all = data.screen?.pages ?? []
-  const fitting = all.filter((p) => p.id !== 'county' || county.value || all.length === 1)
-  if (data.incident && !all.some((p) => p.id === 'incident')) fitting.splice(1, 0, incidentPage)
-  return fitting.map((p) => (sceneless.value && p.panels[0] !== 'scene' ? { ...p, panels: p.panels.filter((n) => n !== 'scene') } : p))
+  const all = [...data.screen?.pages ?? []].filter((p, _, pages) => p.id !== 'county' || county.value || pages.length === 1)
+  if (data.incident && !all.some((p) => p.id === 'incident')) all.splice(1, 0, incidentPage)
+  return all
 })
-const frame = useFrame(() => pages.value, visitors)
+const panels = computed(() =>
+  Object.fromEntries(data.screen ? planned.value.map((p) => [p.id, panelsOf(data as Snapshot, p.id, open)]) : []))
+const frame = useFrame(() => (data.screen ? planned.value : []).map((p) => ({
+  ...p,
+  spare: companionsOf(p.id, visitors(), !!data.sections?.some((s) => s.kind === p.id)),
+  fills: (name) => panels.value[p.id][name]?.fills ?? 0,
+})))
+const centre = computed(() => data.title?.name || (data.of_name ? t('wall.centre', { name: data.of_name }) : ''))
+const emblem = computed(() => data.title?.emblem && `/api/v1/wall/emblem?v=${data.title.emblem}`)
 const bands = useBox(useTemplateRef('lines'))
 const rotation = useRotation(() => ({ held: alarms.value.length > 0,
   seconds: data.screen?.seconds ?? 30, count: frame.value.sheets.length }))
@@ -140,7 +148,7 @@ watch(() => data.screen?.tried, async (tried, before) => {
       },
     ]"
     :data-sound="sound"
-    :style="[place, { '--columns': frame.columns, '--rows': frame.rows }]"
+    :style="[place, { '--columns': frame.columns, '--rows': frame.rows, '--middle': Math.ceil(frame.columns / 2) }]"
   >
     <div v-if="sweeping" class="sweep" />
     <div v-if="ruler" class="ruler">
@@ -151,25 +159,13 @@ watch(() => data.screen?.tried, async (tried, before) => {
       <p>{{ t('wall.ruler') }}</p>
     </div>
     <div ref="lines" class="lines">
-      <header class="top strip">
-        <h1>
-          {{ data.of_name }}<span v-if="shown">{{ titleOf(shown.id) }}</span>
-          <button v-if="of" type="button" class="chip" @click="open('')">← {{ data.box?.organisation_name }}</button>
-        </h1>
-        <div class="state">
-          <p class="chips optional">
-            <span v-if="connected && !refused" class="chip">● {{ t('wall.line.live') }}</span>
-            <span v-if="data.box?.demo" class="chip">{{ t('wall.demo') }}</span>
-            <span v-if="data.to_decide" class="chip warn">▲ {{ t('wall.decide', { n: data.to_decide }) }}</span>
-            <span v-if="data.alarms_taken" class="chip">{{ t('wall.alarm.taken', { n: data.alarms_taken }) }}</span>
-            <span v-if="countyLine && !lineWarns" class="chip county">{{ countyLine }}</span>
-          </p>
-          <p class="clock">
-            <time class="hands" :datetime="seconds(serverNow)">{{ hourMinute(serverNow) }}</time>
-            <span>{{ date(serverNow).slice(5) }} {{ weekday(serverNow) }}</span>
-          </p>
-        </div>
-      </header>
+      <TitleBand :name="centre" :emblem="emblem" :page="shown && titleOf(shown.id)" :live="connected && !refused">
+        <button v-if="of" type="button" class="chip" @click="open('')">← {{ data.box?.organisation_name }}</button>
+        <span v-if="data.box?.demo" class="chip">{{ t('wall.demo') }}</span>
+        <span v-if="data.to_decide" class="chip warn">▲ {{ t('wall.decide', { n: data.to_decide }) }}</span>
+        <span v-if="data.alarms_taken" class="chip">{{ t('wall.alarm.taken', { n: data.alarms_taken }) }}</span>
+        <span v-if="countyLine && !lineWarns && !visitors()" class="chip county">{{ countyLine }}</span>
+      </TitleBand>
       <div v-if="faults.length" class="faults strip">
         <p v-for="(fault, i) in faults" :key="i">▲ {{ fault }}</p>
       </div>
@@ -181,12 +177,21 @@ watch(() => data.screen?.tried, async (tried, before) => {
         ▲ {{ t('wall.cover.silent', { names: names(data.silent), time: when(data.as_of!, serverNow) }) }}
       </p>
       <p v-if="notice" class="bar lag" role="alert">▲ {{ notice[lang] }}</p>
+      <p v-if="data.title?.welcome && shown" class="bar welcome">{{ data.title.welcome }}</p>
       <WarningBand :all="data.warnings" />
       <RunningBand v-if="running.length" :running="running" :all="data.situation" />
       <AlarmBanner v-if="alarms.length" :alarms="alarms" :raised="data.alarms_raised ?? 0" />
     </div>
     <main v-if="data.server_time && shown" :data-sheets="taken ? 1 : frame.sheets.length">
-      <PageView :sheet="shown" :title="titleOf(shown.id)" @open="open" />
+      <PageView :sheet="shown" :panels="panels[shown.id]" :title="titleOf(shown.id)" />
+    </main>
+    <main v-else-if="data.server_time" data-sheets="0">
+      <section v-if="data.outlook" class="page cover" data-page="cover">
+        <img v-if="emblem" :src="emblem" alt="">
+        <h2>{{ data.title?.welcome || centre }}</h2>
+        <time>{{ hourMinute(serverNow) }}</time>
+        <p>{{ date(serverNow) }} {{ weekday(serverNow) }}</p>
+      </section>
     </main>
     <main v-else class="waiting">
       <PairingCode v-if="refused && !framed" />

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-// A part of a page, grey when the box has not been heard for too long. The wall says its time
+// A framed part of a page, grey when the box has not been heard for too long. The wall says its time
 // once; a sum that is older than that, since a township is cut off, says so in the line on top.
 import { inject } from 'vue'
 import { feedKey } from './keys'
@@ -12,7 +12,7 @@ const { freshness } = inject(feedKey)!
   <section class="panel" :class="{ stale: freshness === 'stale' || freshness === 'cut' }">
     <header v-if="title">
       <h2>{{ title }}</h2>
-      <span v-if="note" class="note">{{ note }}</span>
+      <p class="aside optional"><span v-if="note">{{ note }}</span><slot name="aside" /></p>
     </header>
     <div class="body"><slot /></div>
   </section>

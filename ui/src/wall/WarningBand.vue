@@ -4,7 +4,7 @@ import { computed } from 'vue'
 import { serverNow } from '../shared/live'
 import type { Snapshot } from './feed'
 
-const props = defineProps<{ all: Snapshot['warnings'] }>()
+const props = defineProps<{ all?: Snapshot['warnings'] }>()
 const turn = 10_000
 const warnings = computed(() => props.all?.filter((w) => (w.until ?? 0) > serverNow.value) ?? [])
 const shown = computed(() => {

@@ -8,6 +8,8 @@ import type { Snapshot } from './net'
 import { fontFor, type Geometry } from './sight'
 
 export type Page = Snapshot['screen']['pages'][number]
+/** Offer is a page with the panels that may join it, and the units of height that each panel fills. One that fills none is skipped. */
+export interface Offer extends Page { spare: string[]; fills(panel: string): number }
 /** Cell is a part of the picture that no bezel crosses, the map's apart:
  *  what stands on top over its whole width, and columns of panels. Its place
  *  and extent count tracks of the grid. */
@@ -28,7 +30,7 @@ export interface Frame {
 const text = 26 // units of the smallest text
 const column = 440 // units that a panel needs
 const panel = 230
-const figures = 256 // that stand on top
+const figures = 230 // that stand on top
 const strip = 100 // units that the line on top takes
 const banner = 116 // and an alarm below it
 const page = 1440 // units of the narrowest page with panels on both sides
@@ -42,43 +44,36 @@ export function unitOf(width: number, height: number, g: Geometry): number {
 }
 
 /** frameOf lays the pages out for a wall of so many px. */
-export function frameOf(width: number, height: number, g: Geometry, pages: Page[], visitors = false): Frame {
+export function frameOf(width: number, height: number, g: Geometry, pages: Offer[]): Frame {
   const unit = unitOf(width, height, g)
   const parted = g.bezel_um > 0
   const columns = parted ? Math.max(1, g.columns) : 1
   const rows = parted ? Math.max(1, g.rows) : 1
   const size = { width: width / unit, height: height / unit }
   const head = rows > 1 && size.height / rows < strip + banner + panel
-  const lay = columns > 1 || rows > 1 ? (p: Page) => between(p, size, columns, rows, head) : (p: Page) => open(p, size)
-  const sheets = pages.map((p) => ({ ...p, panels: shownPanels(p.panels) }))
-    .flatMap((p) => lay(widened(p, size, visitors)).map((sheet) => ({ ...sheet, main: p.panels[0] })))
+  const lay = columns > 1 || rows > 1 ? (p: Offer) => between(p, size, columns, rows, head) : (p: Offer) => open(p, size)
+  const sheets = pages.flatMap((p) => {
+    const listed = shownPanels(p.panels)
+    const panels = listed.filter(p.fills)
+    const spare = listed.length > 1 || sides(size) > 1 ? p.spare.filter((n) => !listed.includes(n) && p.fills(n)) : []
+    return panels.length ? lay({ ...p, panels, spare }).map((sheet) => ({ ...sheet, main: panels[0] })) : []
+  })
   return { unit, columns, rows, head, narrow: size.width / columns < 600, sheets }
 }
 
 /** sides is how many columns of panels stand on either side of the large one. */
 const sides = (size: Size) => Math.max(1, Math.min(4, Math.floor((size.width - 900) / 1100)))
-/** companions stand beside a page where the wall is broad, those first that belong to it most. */
-const companions: Record<string, string[]> = {
-  overview: ['overdue', 'types', 'rates', 'trend', 'cards', 'forces'],
-  incident: ['forces', 'duty', 'live', 'figures'],
-  mediation: ['trend', 'outcomes', 'figures', 'overdue'],
-  villages: ['figures', 'types', 'live', 'trend'],
-  cards: ['figures', 'types', 'live', 'trend'],
-  week: ['trend', 'states', 'figures', 'overdue'],
-  duty: ['figures', 'live', 'overdue'],
-  county: ['figures', 'places', 'live', 'overdue'],
-}
-/** forAll are the panels whose figures a box sends to any wall. */
-const forAll = ['figures', 'trend', 'rates']
-function widened(p: Page, size: Size, visitors: boolean): Page {
-  const beside = p.panels.slice(1).filter((n) => n !== 'hours' && n !== 'duty').length
-  const more = (companions[p.id] ?? forAll).filter((n) => !p.panels.includes(n) && (!visitors || forAll.includes(n)))
-  return sides(size) > 1 ? { ...p, panels: [...p.panels, ...more.slice(0, Math.max(0, 2 * sides(size) - beside))] } : p
-}
+/** strips can lie across the top of the large panel, and charts along its foot. */
+const strips = ['figures', 'year', 'profile', 'results', 'rates', 'mediation']
+const isChart = (name: string) => ['hours', 'months', 'trend'].includes(name)
+/** lists gain nothing by more width than a column's, even as the first of a page. */
+const lists = [...strips, 'overdue', 'live', 'cards', 'places', 'types', 'states', 'outcomes', 'events', 'disputes', 'duty', 'roster',
+  'forces', 'example', 'hours']
 
-const split = (p: Page) => {
+function split(p: Page, onTop = ['figures', 'year']) {
   const [main, ...rest] = p.panels
-  return { main, top: rest.filter((n) => n === 'figures'), rest: rest.filter((n) => n !== 'figures') }
+  const top = rest.filter((n) => onTop.includes(n)).slice(0, 1)
+  return { main, top, rest: rest.filter((n) => !top.includes(n)) }
 }
 /** chunks cuts a list into parts of at most n; an empty list is one part. */
 function chunks<T>(list: T[], n: number): T[][] {
@@ -103,7 +98,7 @@ interface Size { width: number; height: number }
 /** open lays a page out where no bezel crosses it: the large panel in the
  *  middle, the others on both sides; on a tall screen below it; and where
  *  large text leaves no room for that, on pictures of their own. */
-function open(p: Page, size: Size): Picture[] {
+function open(p: Offer, size: Size): Picture[] {
   const { main, top, rest } = split(p)
   const centre: Cell = { x: 1, y: 1, w: 1, h: 1, top, columns: [[main]] }
   const height = size.height - strip
@@ -125,37 +120,48 @@ function open(p: Page, size: Size): Picture[] {
       ...(rest.length ? chunks(rest, aside * deep).map((part) => whole({ ...centre, top: [], columns: deal(part, aside) })) : []),
     ]
   }
-  return around(p, sides(size), Math.min(3, deep))
+  return around(p, size, Math.min(3, deep))
 }
 
-/** around has the large panel in the middle, with the day's strip below it. The figures have the
- *  column on the far left to themselves where the others find room without it, and who is on duty
- *  stands at the foot of the last. */
-function around(p: Page, side: number, deep: number): Picture[] {
-  const { main, top, rest } = split(p)
-  const [under, foot] = ['hours', 'duty'].map((name) => rest.filter((n) => n === name))
-  const others = rest.filter((n) => n !== 'hours' && n !== 'duty')
-  const own = top.length > 0 && others.length <= (2 * side - 1) * deep
-  const room = own ? 2 * side - 1 : 2 * side
-  return chunks(others, room * deep).map((part) => {
-    const columns = [...(own ? [top] : []), ...deal(part, room)]
-    if (foot.length) columns.push([...((part.length && columns.pop()) || []), ...foot])
-    const left = columns.slice(0, own ? Math.ceil(columns.length / 2) : Math.floor(columns.length / 2))
-    const right = columns.slice(left.length)
-    const cell = (x: number, of: string[][]): Cell => ({ x, y: 1, w: 1, h: 1, top: [], columns: of })
-    const share = (of: string[][]) => `minmax(0, ${of.reduce((sum, names) => sum + (widths[names[0]] ?? 26), 0)}fr)`
-    const middle = { ...cell(left.length ? 2 : 1, [[main, ...under]]), top: own ? [] : top }
+/** balanced cuts a list into n columns of at most so many panels, in order, and as evenly filled as it goes. */
+function balanced(list: string[], n: number, deep: number, fills: (column: string[]) => number): string[][] {
+  if (n <= 1) return n ? [list] : []
+  const spread = (columns: string[][]) => columns.reduce((sum, names) => sum + fills(names) ** 2, 0)
+  const ways = list.map((_, i) => i + 1).filter((k) => k <= deep && list.length - k >= n - 1 && list.length - k <= (n - 1) * deep)
+    .map((k) => [list.slice(0, k), ...balanced(list.slice(k), n - 1, deep, fills)])
+  return ways.sort((a, b) => spread(a) - spread(b))[0]
+}
+
+/** around has the large panel in the middle, and as many columns beside it as the other panels fill. Spare panels join while
+ *  there is room. A page that begins with a list has equal columns and no middle. */
+function around(p: Offer, size: Size, deep: number): Picture[] {
+  const [side, width, height] = [sides(size), size.width, size.height - strip]
+  const fills = (names: string[]) => names.reduce((sum, n) => sum + Math.min(height, p.fills(n)), 0)
+  const large = !lists.includes(p.panels[0])
+  const { main, top, rest } = split(p, ['year'])
+  const under = large ? rest.filter(isChart).slice(0, 1) : []
+  const beside = large ? rest.filter((n) => !under.includes(n)) : [...p.panels]
+  const room = large ? 2 * side : Math.floor(width / column)
+  for (const name of p.spare) if (fills(beside) < 0.9 * room * height && beside.length < room * deep) beside.push(name)
+  // What is done about an emergency stands at the top right.
+  if (beside.includes('incident')) beside.push(...beside.splice(beside.indexOf('incident'), 1))
+  // Too little for a column lies across the top.
+  if (large && !top.length && beside.length === 1 && strips.includes(beside[0])) top.push(beside.pop()!)
+  return chunks(beside, room * deep).map((part) => {
+    const n = Math.max(Math.ceil(part.length / deep), Math.min(room, part.length, Math.round(fills(part) / height + 0.1)))
+    const columns = balanced(part, n, deep, fills).map((names) => (names.includes('incident') ? names.reverse() : names))
+    const left = columns.slice(0, columns.length >> 1)
+    const all = large ? [...left, [main, ...under], ...columns.slice(left.length)] : columns
+    const middle = p.panels.includes('incident') ? 46 : 56 + 22 * (side - 1) + 20 * (room - n)
+    const share = (names: string[]) => (large && names[0] === main ? middle : names.includes('incident') ? 34 : 26)
     return {
       id: p.id,
       rows: 'minmax(0, 1fr)',
-      columns: [left.length && share(left), `minmax(0, ${58 + 22 * (side - 1)}fr)`, right.length && share(right)]
-        .filter(Boolean).join(' '),
-      cells: [...(left.length ? [cell(1, left)] : []), middle, ...(right.length ? [cell(middle.x + 1, right)] : [])],
+      columns: all.map((names) => `minmax(0, ${share(names)}fr)`).join(' '),
+      cells: all.map((names, i) => ({ x: i + 1, y: 1, w: 1, h: 1, top: large && names[0] === main ? top : [], columns: [names] })),
     }
   })
 }
-/** widths are the shares of columns that begin with these panels; others have 26. */
-const widths: Record<string, number> = { figures: 21, scene: 22, incident: 34 }
 
 /** between lays a page out on pictures that bezels part. Only the map and the county's lines spread
  *  over several of them, and keep their names off the bezels. What finds no
@@ -214,8 +220,8 @@ export const squeezed = computed(() => {
 })
 export const size = computed(() => ({ width: sent.value.width * squeezed.value.x, height: sent.value.height * squeezed.value.y }))
 export const unit = computed(() => unitOf(size.value.width, size.value.height, geometry.value))
-export const useFrame = (pages: () => Page[], visitors = () => false) =>
-  computed(() => frameOf(size.value.width, size.value.height, geometry.value, pages(), visitors()))
+export const useFrame = (pages: () => Offer[]) =>
+  computed(() => frameOf(size.value.width, size.value.height, geometry.value, pages()))
 
 /** fitScreen follows the size of the screen from now on. */
 export function fitScreen() {

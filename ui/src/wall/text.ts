@@ -23,7 +23,8 @@ export const since = (what: 'alarm' | 'incident', ms: number) => t(`wall.${what}
 const zone = 8 * hour
 export const seconds = (ms: number) => new Date(ms + zone).toISOString().slice(11, 19)
 export const date = (ms: number) => dateTime(ms).slice(0, 10)
-export const weekday = (ms: number) => t('wall.weekday', { day: t(`wall.days.${new Date(ms + zone).getUTCDay()}`) })
+export const dayName = (ms: number) => t(`wall.days.${new Date(ms + zone).getUTCDay()}`)
+export const weekday = (ms: number) => t('wall.weekday', { day: dayName(ms) })
 
 /** names lists the first few, and how many there are in all. */
 export const names = (list: string[], most = 4) =>

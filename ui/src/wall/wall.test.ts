@@ -5,8 +5,9 @@ import { serverNow } from '../shared/live'
 import AlarmBanner from './AlarmBanner.vue'
 import { isFlood, loudOf, repeatAfter } from './bell'
 import { ails, isNight, shiftAt, sweeps } from './care'
+import { companionsOf } from './companions'
 import { freshnessOf, merge, useFeed, waitFor, type WallAlarm } from './feed'
-import { fitScreen, frameOf, geometry, none, size, squeezed, unitOf } from './frame'
+import { fitScreen, frameOf, geometry, none, size, squeezed, unitOf, type Offer, type Page } from './frame'
 import { turned } from './rotation'
 import { fontFor, type Geometry } from './sight'
 import { seconds, span, when } from './text'
@@ -17,6 +18,10 @@ const walls: [number, number][] = [
 ]
 const overview = { id: 'overview', panels: ['map', 'figures', 'trend', 'types', 'mediation', 'overdue', 'live', 'duty'] }
 const built = (g: Partial<Geometry>): Geometry => ({ ...none, ...g })
+const offer = (page: Page, empty: string[] = [], spare: string[] = []): Offer =>
+  ({ ...page, spare, fills: (name) => (empty.includes(name) ? 0 : 480) })
+const columnsOf = (width: number, ...pages: Offer[]) =>
+  frameOf(width, 1080, none, pages).sheets.map((s) => s.cells.map((c) => [...c.top, ...c.columns.flat()].join(' ')))
 
 describe('frame', () => {
   it('is the same picture on every wall of a shape', () => {
@@ -24,22 +29,29 @@ describe('frame', () => {
       .toEqual([1, 2, 1, 1, 1])
     expect(unitOf(1366, 768, none)).toBeCloseTo(0.711, 3)
   })
-  it('composes one picture on a broad wall: the large panel in the middle, more on both sides, none private for visitors', () => {
-    const page = { id: 'overview', panels: ['map', 'figures', 'live'] }
-    const cells = (w: number, visitors = false) => frameOf(w, 1080, none, [page], visitors).sheets.map((s) => s.cells.map((c) => c.columns))
-    expect(cells(1920)).toEqual([[[['figures']], [['map']], [['live']]]])
-    expect(cells(3840)).toEqual([[[['figures'], ['live']], [['map']], [['overdue'], ['types']]]])
-    expect(cells(7680).flat(3)).toContain('forces')
-    expect(cells(7680, true).flat(3).sort()).toEqual(['figures', 'live', 'map', 'rates', 'trend'])
+  const page = { id: 'overview', panels: ['map', 'figures', 'hours', 'rates', 'live', 'duty'] }
+  it('has the large panel in the middle, and more on both sides of a broad wall', () => {
+    const spare = companionsOf('overview', false, false)
+    expect(columnsOf(1920, offer(page, [], spare))).toEqual([['figures rates', 'map hours', 'live duty']])
+    expect(columnsOf(3840, offer(page, [], spare))).toEqual([['figures rates', 'live duty', 'map hours', 'overdue types', 'trend events']])
+  })
+  it('gives the room of a panel with nothing to say to its neighbours, and skips a page with none', () => {
+    expect(columnsOf(1920, offer(page, ['hours', 'rates', 'duty']))).toEqual([['map', 'figures live']])
+    expect(columnsOf(1920, offer(page, ['hours', 'rates', 'duty', 'live']))).toEqual([['figures map']])
+    expect(columnsOf(1920, offer(page, ['map', 'hours']))).toEqual([['figures rates', 'live duty']])
+    expect(columnsOf(1920, offer(page, page.panels, ['trend']), offer({ id: 'week', panels: ['week'] }, [], ['trend']))).toEqual([['week']])
+  })
+  it('offers visitors nothing about deadlines, stages or staff', () => {
+    const offered = ['overview', 'profile', 'mediation', 'week', 'cards', 'petition'].flatMap((id) => companionsOf(id, true, true))
+    expect(offered.filter((name) => ['overdue', 'states', 'live', 'figures', 'cards', 'duty', 'places'].includes(name))).toEqual([])
   })
   it('opens a stored page that names the chart of villages', () => {
-    const shown = (panels: string[]) => frameOf(1920, 1080, none, [{ id: 'villages', panels }]).sheets[0].cells.map((c) => c.columns)
-    expect(shown(['skyline', 'overdue', 'cards']).flat(2)).toEqual(['overdue', 'cards'])
-    expect(shown(['skyline']).flat(2)).toEqual(['map'])
+    expect(columnsOf(1920, offer({ id: 'villages', panels: ['skyline', 'overdue', 'cards'] }))).toEqual([['overdue cards']])
+    expect(columnsOf(1920, offer({ id: 'villages', panels: ['skyline'] }))).toEqual([['map']])
   })
   it('gives the tasks of an emergency a picture of their own between bezels', () => {
     const page = { id: 'incident', panels: ['map', 'scene', 'incident'] }
-    const [sheet] = frameOf(3840, 1080, built({ columns: 4, rows: 2, bezel_um: 900 }), [page]).sheets
+    const [sheet] = frameOf(3840, 1080, built({ columns: 4, rows: 2, bezel_um: 900 }), [offer(page)]).sheets
     expect(sheet.cells.flatMap((c) => c.columns.flat()).slice(0, 4)).toEqual(['map', 'head', 'scene', 'tasks'])
   })
   it('reads from the farthest seat', () => {
@@ -67,7 +79,7 @@ describe('frame', () => {
     ]
     for (const g of bezels) {
       for (const [w, h] of walls) {
-        const { sheets } = frameOf(w, h, g, [overview])
+        const { sheets } = frameOf(w, h, g, [offer(overview)])
         const names = sheets.flatMap((s) => s.cells.flatMap((c) => [...c.top, ...c.columns.flat()]))
         expect(names, `${w}x${h} ${JSON.stringify(g)}`).toEqual(expect.arrayContaining(overview.panels))
         for (const s of sheets) {

@@ -58,6 +58,8 @@ type Organisation struct {
 	Aliases  []string
 	Closed   bool
 
+	Population int64 // 0 if nobody entered it
+
 	custodian   string // of the record
 	renamings   []domain.Entry
 	closure     closure
@@ -349,7 +351,8 @@ func (p *Policy) absorbOrganisation(r *domain.Record) {
 	o := &Organisation{Organisation: domain.Organisation{Code: r.Text("code"), Parent: r.Text("parent"), Level: r.Text("level")},
 		Record: r.ID, Name: r.Text("name"), Abbr: r.Text("abbr"), Phone: r.Text("phone"), Lng: r.Int("point/lng"), Lat: r.Int("point/lat"),
 		Aliases: r.List("aliases"), Closed: r.State == organisationRetired, custodian: r.Custodian, renamings: renamings(r),
-		closure: closureOf(r), predecessor: r.Text("predecessor"), Version: domain.OpText(r.LastA), createdAt: r.CreatedAt}
+		closure: closureOf(r), predecessor: r.Text("predecessor"), Version: domain.OpText(r.LastA), createdAt: r.CreatedAt,
+		Population: r.Int("population")}
 	if len(r.Steps) > 0 {
 		o.createdBy = r.Steps[0].Op
 	}

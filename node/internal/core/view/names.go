@@ -33,19 +33,20 @@ func Describe(p *policy.Policy, code string) api.Organisation {
 	o := p.ByCode[code]
 	full, initials := catalog.Spell(o.Name)
 	return api.Organisation{
-		Record:   o.Record.String(),
-		Version:  o.Version,
-		Closed:   o.Closed,
-		Code:     o.Code,
-		Name:     o.Name,
-		Level:    o.Level,
-		Parent:   o.Parent,
-		Abbr:     o.Abbr,
-		Phone:    o.Phone,
-		Lng:      o.Lng,
-		Lat:      o.Lat,
-		Pinyin:   full,
-		Initials: initials,
+		Record:     o.Record.String(),
+		Version:    o.Version,
+		Closed:     o.Closed,
+		Code:       o.Code,
+		Name:       o.Name,
+		Level:      o.Level,
+		Parent:     o.Parent,
+		Abbr:       o.Abbr,
+		Phone:      o.Phone,
+		Lng:        o.Lng,
+		Lat:        o.Lat,
+		Population: o.Population,
+		Pinyin:     full,
+		Initials:   initials,
 	}
 }
 

@@ -42,6 +42,9 @@ func (b *MasterData) CreateOrganisation(ctx context.Context, c policy.Caller, in
 	if in.Phone != "" {
 		fields["phone"] = in.Phone
 	}
+	if in.Population > 0 {
+		fields["population"] = in.Population
+	}
 	if (in.Lng == 0) != (in.Lat == 0) {
 		return api.Organisation{}, errs.Wrong("point", "half_point", "经度和纬度要一起填", "Give both the longitude and the latitude.")
 	}

@@ -43,6 +43,9 @@ type Screens struct {
 	// Arranged take precedence over those. Before are the ones that they replaced.
 	Arranged *api.WallLayouts `json:"arranged,omitempty"`
 	Before   *api.WallLayouts `json:"before,omitempty"`
+	// A welcome line may name a person, so the title is not among the facts.
+	Title  api.WallTitle `json:"title,omitzero"`
+	Emblem []byte        `json:"emblem,omitempty"` // PNG
 }
 
 func (b *Wall) openScreens() error {
@@ -211,6 +214,8 @@ func (b *Wall) AdmitsDisplay(token, address string) bool {
 func (b *Wall) Fit(w *api.WallSnapshot, token, layout string) {
 	if w.Screen = b.Screen(token, layout); w.Screen.Layout == screen.Visitor {
 		withhold(w)
+	} else {
+		w.Title.Welcome = ""
 	}
 }
 
@@ -346,20 +351,27 @@ func (b *Wall) DeleteDisplay(c policy.Caller, id string) error {
 func (b *Wall) Layouts() api.WallLayouts { return b.screens.Load().layouts() }
 
 func (s *Screens) layouts() api.WallLayouts {
-	if own := cmp.Or(s.Arranged, s.Layouts); own != nil {
-		return *own
-	}
-	return builtin()
+	out := *cmp.Or(s.Arranged, s.Layouts, new(builtin()))
+	out.Layouts = mapped(out.Layouts, func(l api.WallLayout) api.WallLayout { return toAPI(screen.Renewed(fromAPI(l))) })
+	return out
 }
 
 func builtin() api.WallLayouts {
-	out := api.WallLayouts{Format: screen.Format}
-	for _, l := range screen.Builtin() {
-		pages := make([]api.WallPage, len(l.Pages))
-		for i, p := range l.Pages {
-			pages[i] = api.WallPage(p)
-		}
-		out.Layouts = append(out.Layouts, api.WallLayout{ID: l.ID, Seconds: l.Seconds, Pages: pages})
+	return api.WallLayouts{Format: screen.Format, Layouts: mapped(screen.Builtin(), toAPI)}
+}
+
+func toAPI(l screen.Layout) api.WallLayout {
+	return api.WallLayout{ID: l.ID, Seconds: l.Seconds, Pages: mapped(l.Pages, func(p screen.Page) api.WallPage { return api.WallPage(p) })}
+}
+
+func fromAPI(l api.WallLayout) screen.Layout {
+	return screen.Layout{ID: l.ID, Seconds: l.Seconds, Pages: mapped(l.Pages, func(p api.WallPage) screen.Page { return screen.Page(p) })}
+}
+
+func mapped[From, To any](list []From, convert func(From) To) []To {
+	out := make([]To, len(list))
+	for i, item := range list {
+		out[i] = convert(item)
 	}
 	return out
 }
@@ -398,7 +410,7 @@ func (s *Screens) arrange(next api.WallLayouts) api.WallLayouts {
 	before := s.layouts()
 	next.Version, next.Back = before.Version+1, true
 	s.Arranged, s.Before = &next, &before
-	return next
+	return s.layouts()
 }
 
 // goBack puts the layouts before the last change in force again, or those of the release.
@@ -415,14 +427,7 @@ func (b *Wall) goBack(c policy.Caller, release bool) (out api.WallLayouts, err e
 }
 
 func (b *Wall) CheckLayouts(in api.WallLayouts) error {
-	layouts := make([]screen.Layout, len(in.Layouts))
-	for i, l := range in.Layouts {
-		layouts[i] = screen.Layout{ID: l.ID, Seconds: l.Seconds}
-		for _, p := range l.Pages {
-			layouts[i].Pages = append(layouts[i].Pages, screen.Page(p))
-		}
-	}
-	problems := screen.Check(layouts, b.app.Node.Policy().IsCasework)
+	problems := screen.Check(mapped(in.Layouts, fromAPI), b.app.Node.Policy().IsCasework)
 	if in.Format != screen.Format {
 		problems = []screen.Problem{{Path: "format", Code: "format"}}
 	}

@@ -157,7 +157,7 @@ func (b *Wall) areaResolver(p *policy.Policy) func(string) string {
 	}
 }
 
-// RemoveOutlines brings the schematic map back.
+// RemoveOutlines has the walls draw without outlines again.
 func (b *Wall) RemoveOutlines(ctx context.Context, c policy.Caller) error {
 	r, _, err := b.outline()
 	if err != nil {

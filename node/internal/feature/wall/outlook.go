@@ -15,13 +15,11 @@ import (
 	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/node/api"
 	"github.com/fengqiao/fengqiao/node/domain"
-	"github.com/fengqiao/fengqiao/node/internal/core/figure"
 	"github.com/fengqiao/fengqiao/node/internal/core/ledger"
 	"github.com/fengqiao/fengqiao/node/internal/core/policy"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
 	"github.com/fengqiao/fengqiao/node/internal/core/tally"
 	"github.com/fengqiao/fengqiao/node/internal/core/view"
-	"github.com/fengqiao/fengqiao/node/internal/lib/clock"
 	"github.com/fengqiao/fengqiao/node/internal/lib/errs"
 )
 
@@ -101,7 +99,7 @@ func (b *Wall) outlook(ctx context.Context, key outlookOf) (*api.WallOutlook, er
 	if err != nil {
 		return nil, err
 	}
-	out := &api.WallOutlook{Hours: make([]int64, 24), Forces: []api.WallForce{}, Marks: []api.WallMark{}}
+	out := &api.WallOutlook{Hours: make([]int64, 24), Forces: []api.WallForce{}, Marks: []api.WallMark{}, Profile: v.profile()}
 	err = v.view.ReadFigures(ctx, v.of, func(r *tally.Reader, tenants []view.Tenant) error {
 		v.tenants = tenants
 		v.addFigures(out, r)
@@ -109,39 +107,17 @@ func (b *Wall) outlook(ctx context.Context, key outlookOf) (*api.WallOutlook, er
 	})
 	if errors.Is(err, errs.ErrBehind) { // the last figures stand until they are counted anew
 		if last := b.outlooks.last(key); last != nil {
-			out.Rates, out.Mediation, out.Week = last.Rates, last.Mediation, last.Week
+			out.Rates, out.Mediation, out.Week, out.Year = last.Rates, last.Mediation, last.Week, last.Year
 		}
 		v.tenants, err = v.view.TenantsOf(v.of)
 	}
 	if err == nil {
-		err = v.addHours(out, &b.outlooks)
+		err = errors.Join(v.addHours(out, &b.outlooks), v.addExample(out))
 	}
 	if err == nil && v.of == b.app.Node.Organisation() {
 		err = v.addRegisters(out)
 	}
 	return out, err
-}
-
-func (v *wallView) addFigures(out *api.WallOutlook, r *tally.Reader) {
-	now := time.UnixMilli(v.view.Now).In(records.Local)
-	today := clock.DayOf(v.view.Now)
-	show := func(from figure.Day, ids ...string) (list []api.WallFigure) {
-		for _, id := range ids {
-			q := r.Over(id, figure.Period{From: from, To: today})
-			sum := r.Sum(q)
-			list = append(list, api.WallFigure{ID: id, Title: r.Figure(id).Title.In(v.view.Lang), Text: r.Text(q, sum), N: sum.N,
-				Note: r.Note(q, v.view.Lang)})
-		}
-		return list
-	}
-	out.Rates = show(today-27, "on_time", "reply_rate", "satisfaction")
-	out.Mediation = show(today-figure.Day(now.YearDay()-1), figure.OfColumn("new"), figure.OfColumn("success"),
-		figure.OfColumn("performed"), figure.OfColumn("confirmed"), "mediation_success")
-	for day := figure.Monday(today) - 7; day <= today; day++ {
-		at, one := now.AddDate(0, 0, int(day-today)), figure.Period{From: day, To: day}
-		out.Week = append(out.Week, api.WallDay{Date: at.Format("01-02"), Unknown: v.unknown(records.DayOf(at.UnixMilli())),
-			Reported: r.Sum(r.Over("reported", one)).N, Closed: r.Sum(r.Over("closed", one)).N})
-	}
 }
 
 func (v *wallView) addHours(out *api.WallOutlook, known *outlooks) error {

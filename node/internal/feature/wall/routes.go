@@ -75,7 +75,7 @@ func (b *Wall) routes() []route.Route {
 				return b.ImportOutlines(c.Context, c.Caller, data)
 			}),
 		route.New(route.Route{Right: route.System, Method: route.Delete, Path: "/outlines", ID: "removeOutlines",
-			Status: http.StatusNoContent, Repeat: route.Answer, Summary: "Bring the schematic map back"},
+			Status: http.StatusNoContent, Repeat: route.Answer, Summary: "Remove the outlines"},
 			func(c *route.Call, _ route.None) (route.None, error) {
 				return route.None{}, b.RemoveOutlines(c.Context, c.Caller)
 			}),

@@ -95,6 +95,9 @@ func (b *Wall) snapshot(lang, of string, room bool) (api.WallSnapshot, error) {
 	if err != nil {
 		return out, err
 	}
+	if v.of == b.app.Node.Organisation() {
+		out.Title = b.screens.Load().Title
+	}
 	for _, fill := range []func(*api.WallSnapshot) error{v.wallTenants, v.wallSections, v.wallCards, v.wallPlaces, v.wallLive,
 		v.wallDuty, v.wallAlarms, v.wallMediation, v.wallDecisions, v.wallTopics} {
 		if err := fill(&out); err != nil {
@@ -399,8 +402,8 @@ func (v *wallView) wallPlaces(w *api.WallSnapshot) error {
 			w.Sections[0].Open[code] += n
 		}
 	}
-	for _, code := range within {
-		if o := v.view.Policy.ByCode[code]; o != nil && o.Level == domain.LevelVillage {
+	for _, code := range slices.SortedFunc(slices.Values(within), v.view.Policy.Compare) {
+		if o := v.view.Policy.ByCode[code]; o != nil && o.Level == domain.LevelVillage && (!o.Closed || w.Sections[0].Open[code] > 0) {
 			name := policy.MarkedName(v.view.Policy, code).In(v.view.Lang)
 			place := api.WallPlace{Code: code, Name: name, Level: o.Level, Lng: o.Lng, Lat: o.Lat, Reach: string(v.tenants[0].Reach)}
 			open, reported := w.Sections[0].Open[code], today[code]
@@ -643,12 +646,10 @@ func (v *wallView) wallMediation(w *api.WallSnapshot) error {
 // withhold leaves out of a snapshot what none of its pages shows: what
 // visitors do not see does not leave the box for their screen.
 func withhold(w *api.WallSnapshot) {
-	shown := func(panels ...string) bool {
-		return slices.ContainsFunc(w.Screen.Pages, func(p api.WallPage) bool {
-			return slices.ContainsFunc(panels, func(name string) bool { return slices.Contains(p.Panels, name) })
-		})
+	shown := func(panel string) bool {
+		return slices.ContainsFunc(w.Screen.Pages, func(p api.WallPage) bool { return slices.Contains(p.Panels, panel) })
 	}
-	if !shown("live", "map") {
+	if !shown("live") {
 		w.Live = []api.WallEvent{}
 	}
 	if !shown("mediation") {
@@ -656,7 +657,10 @@ func withhold(w *api.WallSnapshot) {
 	}
 	if o := w.Outlook; o != nil {
 		w.Outlook = &api.WallOutlook{Hours: o.Hours, Week: o.Week, Rates: o.Rates, Mediation: o.Mediation, Forces: []api.WallForce{},
-			Marks: []api.WallMark{}}
+			Marks: []api.WallMark{}, Year: o.Year, Profile: o.Profile}
+		if shown("example") {
+			w.Outlook.Example = o.Example
+		}
 	}
 	w.Duty, w.Roster, w.Cards, w.Incident, w.ToDecide = api.WallDuty{Staff: []string{}}, []api.WallDuty{}, []api.WallCards{}, nil, 0
 	// An emergency is for the desk, which has a bell of its own.

@@ -55,5 +55,6 @@ func (b *Wall) register(reg *app.Registry) {
 	reg.StepHook(app.StepHook{Take: matter.Action(records.MarkOffWall, b.marking(records.MarkOffWall, "标题、地点和照片撤下大屏"))})
 	reg.Routes(b.routes()...)
 	reg.Routes(route.New(briefRoute, b.brief))
+	reg.Routes(b.titleRoutes()...)
 	b.registerCameras(reg)
 }

@@ -26,7 +26,8 @@ var unversioned = map[string][]string{
 		"switchCountyClock", "switchCountyGateway", "switchCountySignIn", "switchCountyWindow", "setCountyVote", "raiseLevel",
 		"removeCountyBox", "moveCountySeat", "switchDisplay", "muteDisplay", "switchShippedDuty", "chooseMoveInList",
 		"switchModule"},
-	"it brings a file, which no page filled in": {"setBaseMap", "importOutlines", "importDivisions", "stageUpgrade", "putImportFiles"},
+	"it brings a file, which no page filled in": {"setBaseMap", "setWallEmblem", "importOutlines", "importDivisions", "stageUpgrade",
+		"putImportFiles"},
 	"it is one person's own": {"saveDraft", "sharePosition", "putOffInboxRows", "saveView", "lockSession",
 		"readAccountChanges"},
 	"it prepares an import, and stores nothing yet": {"mapImport", "confirmWaitingDossier"},
@@ -105,8 +106,9 @@ func TestNoStaleFormWins(t *testing.T) {
 			func(n int) any { return values{"name": fmt.Sprint("同事", n)} }},
 		"PUT /sign-in/rules": {security, "/sign-in/rules", "",
 			func(n int) any { return values{"second_factor": []string{}, "password_days": 300 + n} }},
-		"PUT /sign-in": {security, "/sign-in", "", func(int) any { return values{} }},
-		"PUT /gateway": {system, "/gateway", "", func(int) any { return values{"sms": values{}, "voice": values{}} }},
+		"PUT /wall/title": {duty, "/wall/title", "", func(n int) any { return values{"welcome": fmt.Sprint("欢迎", n)} }},
+		"PUT /sign-in":    {security, "/sign-in", "", func(int) any { return values{} }},
+		"PUT /gateway":    {system, "/gateway", "", func(int) any { return values{"sms": values{}, "voice": values{}} }},
 		"PUT /audit/syslog": {auditor, "/audit/syslog", "",
 			func(n int) any {
 				return values{"address": []string{w.server.Listener.Addr().String(), "", ""}[n], "authority": ""}

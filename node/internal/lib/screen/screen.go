@@ -48,6 +48,7 @@ func IDs() []string { return []string{Normal, Emergency, Meeting, Visitor} }
 // Pages that are about no single kind of matter.
 const (
 	Overview = "overview"
+	Profile  = "profile" // the area and its last twelve months
 	Villages = "villages"
 	Incident = "incident"
 	Duty     = "duty"
@@ -56,7 +57,7 @@ const (
 	County   = "county" // its lines; a township's wall leaves it out
 )
 
-var pages = []string{Overview, Villages, Incident, Duty, Cards, Week, County}
+var pages = []string{Overview, Profile, Villages, Incident, Duty, Cards, Week, County}
 
 // panel says whether visitors may see it: who is on duty, which unit has a
 // card and what is done about an incident is for the tenant. No wall draws "skyline", but stored layouts may name it.
@@ -64,22 +65,24 @@ var panels = map[string]bool{
 	"map": true, "figures": true, "trend": true, "types": true, "states": true, "outcomes": true, "places": true, "mediation": true,
 	"overdue": true, "live": true, "duty": false, "roster": false, "cards": false, "incident": false,
 	"hours": true, "flow": true, "skyline": true, "week": true, "rates": true, "lines": true, "forces": false, "scene": false,
+	"profile": true, "year": true, "months": true, "results": true, "example": true, "events": true, "disputes": true,
 }
 
 // Builtin gives the layouts of the release.
 func Builtin() []Layout {
-	overview := Page{Overview, []string{"map", "figures", "hours", "live", "duty"}}
-	mediation := Page{"mediation", []string{"flow", "types", "states"}}
+	overview := Page{Overview, []string{"map", "figures", "hours", "rates", "live", "duty"}}
+	profile := Page{Profile, []string{"map", "year", "months", "profile", "results", "mediation", "example"}}
+	mediation := Page{"mediation", []string{"flow", "disputes", "trend", "example"}}
 	cards := Page{Cards, []string{"overdue", "cards"}}
 	week := Page{Week, []string{"week", "rates", "types"}}
 	duty := Page{Duty, []string{"duty", "roster", "forces"}}
-	county := Page{County, []string{"lines"}}
+	county := Page{County, []string{"lines", "figures", "trend"}}
 	incident := Page{Incident, []string{"map", "scene", "incident"}}
 	return []Layout{
 		{Normal, 30, []Page{overview, mediation, cards, week, duty, county}},
 		{Emergency, 60, []Page{incident, duty}},
 		{Meeting, 60, []Page{week, cards, mediation, {"petition", []string{"trend", "figures", "types", "outcomes"}}}},
-		{Visitor, 30, []Page{{Overview, []string{"map", "figures", "hours", "live"}}, mediation, week}},
+		{Visitor, 30, []Page{profile, mediation, week}},
 	}
 }
 

@@ -31,7 +31,7 @@ func TestCheck(t *testing.T) {
 		},
 		{
 			"a panel twice",
-			func(l []Layout) []Layout { l[0].Pages[1].Panels[0] = "types"; return l },
+			func(l []Layout) []Layout { l[0].Pages[1].Panels[0] = "disputes"; return l },
 			Problem{"layouts/0/pages/1/panels", "panel_twice"},
 		},
 		{"nine panels", func(l []Layout) []Layout {

@@ -31,7 +31,7 @@ func FuzzThumbnail(f *testing.F) {
 	f.Fuzz(func(t *testing.T, file []byte) {
 		const edge = 8
 		out, err := small(bytes.NewReader(file), edge)
-		if errors.Is(err, errNoPicture) {
+		if errors.Is(err, ErrNoPicture) {
 			return
 		}
 		size, decoding := jpeg.DecodeConfig(bytes.NewReader(out))

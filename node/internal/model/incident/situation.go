@@ -66,7 +66,8 @@ func (v *Viewer) SituationOf(tenant string, sight Sight) (Situation, error) {
 	}
 	s.Rank(found)
 	for _, f := range found {
-		if s.cried[f.Record.ID] || records.Runs(f.Def, f.Record) {
+		// A notice's urgency says how soon to read it. It is no emergency of its own, and not every desk may read it.
+		if s.cried[f.Record.ID] || records.Runs(f.Def, f.Record) && f.Def.Family != domain.FamilyNotice {
 			s.Running = append(s.Running, f)
 		}
 		if v.isOut(f) {

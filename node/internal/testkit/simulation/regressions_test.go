@@ -31,6 +31,8 @@ const lateErasure = `a.mediator mediation.register m1; line cut A; a.mediator ca
 
 // regressions are histories that once broke a rule.
 var regressions = map[string]string{
+	"a notice that the county cannot read is marked as an emergency": `hotline ticket m2; a.duty announce m2
+		a.leader amend m2.notice urgency=emergency`,
 	"a unit escalates the event of a warning that has ended": `weather warn province; weather warn county; a.duty accept province
 		a.mayor dispatch province to=A.grid; weather warn province colour=blue; weather cancel county; a.grid escalate province`,
 	"a duplicate that got an addition is detached and becomes an accusation": `a.duty event.register m1; a.duty event.register m2

@@ -93,7 +93,7 @@ func (b *box) storedSituation() (s api.SituationSummary) {
 				for _, t := range domain.ResponseTasks(r) {
 					s.Tasks.All, s.Tasks.Done = s.Tasks.All+1, s.Tasks.Done+min(t.Done, 1)
 				}
-			case records.IsEmergency(r):
+			case records.IsEmergency(r) && rules.IsCasework(kind):
 				s.Emergencies++
 			}
 			return nil

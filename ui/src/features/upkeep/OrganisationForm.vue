@@ -30,6 +30,7 @@ const formOf = (o?: Organisation) => ({
   parent: o?.parent ?? props.parent ?? '',
   lng: shown(o?.lng),
   lat: shown(o?.lat),
+  population: o?.population ? String(o.population) : '',
 })
 const form = ref(formOf(old))
 const basis = useBasis(form, async () => {
@@ -78,13 +79,15 @@ function changed(): Record<string, unknown> {
   const fields: Record<string, unknown> = {}
   for (const k of ['name', 'abbr', 'phone', 'parent'] as const) if (f[k].trim() !== was[k]) fields[k] = f[k].trim()
   if (f.lng !== was.lng || f.lat !== was.lat) fields.point = { lng: millionths(f.lng), lat: millionths(f.lat) }
+  if (f.population !== was.population) fields.population = Number(f.population)
   return fields
 }
 const create = async () => {
   const { lng, lat, ...rest } = form.value
   const place = placed.value ? { lng: millionths(lng), lat: millionths(lat) } : {}
   const code = rest.level === 'township' ? rest.code : undefined // The box makes the codes of units.
-  const body = { ...rest, code, abbr: rest.abbr || undefined, phone: rest.phone || undefined, ...place }
+  const body = { ...rest, code, abbr: rest.abbr || undefined, phone: rest.phone || undefined, ...place,
+    population: Number(rest.population) || undefined }
   form.value.code = (await api.post('/organisations', { body, key })).code
 }
 const step = (id: string, body: object) =>
@@ -106,6 +109,7 @@ const amend = () =>
   basis.save((version) => step('amend', { seen: version.value, fields: changed(), inputs: reason.value ? { reason: reason.value } : {} }))
 function save() {
   if (placed.value && ![form.value.lng, form.value.lat].every(isDegrees)) errors.value = { point: t('org.needPoint') }
+  else if (!/^\d*$/.test(form.value.population.trim())) errors.value = { population: t('org.needNumber') }
   else void attempt(old ? amend : create)
 }
 const reopen = () => attempt(() => step('restore', { inputs: { reason: reason.value } }))
@@ -166,6 +170,12 @@ function endHandover() {
       </el-form-item>
       <el-form-item :label="t('org.lat')" label-for="o-lat">
         <el-input id="o-lat" v-model="form.lat" inputmode="decimal" placeholder="29.7983" />
+      </el-form-item>
+      <el-form-item
+        v-if="['county', 'township', 'village'].includes(form.level)" :label="t('org.population')" label-for="o-population"
+        :error="errors.population"
+      >
+        <el-input id="o-population" v-model="form.population" maxlength="8" inputmode="numeric" />
       </el-form-item>
       <el-form-item v-if="old" class="wide" :label="t('org.reason')" :error="errors.reason">
         <el-radio-group v-model="reason" :aria-label="t('org.reason')">

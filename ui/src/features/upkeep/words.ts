@@ -145,6 +145,8 @@ export const t = dictionary({
   'org.keeper': { zh: '由{name}维护，请在那里修改', en: '{name} keeps this one; change it there' },
   'org.level': { zh: '层级', en: 'Level' },
   'org.name': { zh: '名称', en: 'Name' },
+  'org.population': { zh: '常住人口（人）', en: 'Population' },
+  'org.needNumber': { zh: '请填写整数，如 2350', en: 'Enter a whole number, such as 2350' },
   'org.phone': { zh: '公开电话（印在告知书上）', en: 'Public telephone (on letters)' },
   'org.abbrHint': { zh: '案件编号以它开头：{abbr}人调〔{year}〕0001号', en: 'Case numbers begin with it: {abbr}人调〔{year}〕0001号' },
   'org.abbr': { zh: '简称（用于编号）', en: 'Short name (for numbers)' },

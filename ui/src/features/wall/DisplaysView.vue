@@ -18,6 +18,7 @@ import { useSession } from '../../shared/stores/session'
 import type { Display } from '../../shared/types'
 import DisplayDialog from './DisplayDialog.vue'
 import LayoutsCard from './LayoutsCard.vue'
+import TitleCard from './TitleCard.vue'
 import { t, type Key } from './words'
 
 const mayBuild = useSession().has('system_admin')
@@ -169,6 +170,7 @@ const columns = computed<Column<Display>[]>(() => [
         </DataTable>
       </template>
     </section>
+    <TitleCard :may-build="mayBuild" />
     <LayoutsCard v-if="data && mayBuild" :layouts="data.layouts" @saved="load" />
     <section v-if="data?.outlines" class="card map">
       <h2>{{ t('admin.outlines') }}</h2>

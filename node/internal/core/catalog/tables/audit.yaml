@@ -112,6 +112,7 @@ tables:
       - {code: mute_display, zh: 大屏静音, en: Display muted}
       - {code: try_display, zh: 测试大屏声音, en: Sound of a display tried}
       - {code: change_layouts, zh: 修改大屏布局, en: Wall layouts changed}
+      - {code: change_wall_title, zh: 修改大屏名称、徽标或欢迎语, en: "Name, emblem or welcome line of walls changed"}
       - {code: delete_display, zh: 移除大屏, en: Display removed}
       - {code: confirm_clock, zh: 确认时钟, en: Clock confirmed}
       - {code: prepare_root, zh: 备好新的根证书, en: Root certificate prepared}
