@@ -22,8 +22,8 @@ import { assert } from './kit.mjs'
 // The longest come first, so that the workers finish at about the same time.
 const allWalks = [
   'wall', 'look', 'desk', 'disputes', 'county', 'field', 'night', 'browsers', 'duty', 'outbox',
-  'registers', 'admin', 'window', 'outside', 'door', 'traces', 'setup', 'examples', 'erase', 'exports', 'figures', 'report', 'brief', 'film',
-  'flood', 'newcounty', 'firsthour',
+  'registers', 'admin', 'window', 'outside', 'door', 'traces', 'setup', 'examples', 'erase', 'exports', 'figures', 'report', 'film',
+  'brief', 'flood', 'newcounty', 'firsthour',
   'signin', 'inbox', 'menu', 'audit', 'list', 'conversation', 'dispatch', 'staff', 'tickets', 'manual',
   'tasklink', 'citizens', 'weather', 'conversion', 'settle', 'workers', 'knowledge', 'papers', 'personal', 'dossiers', 'watched',
 ]

@@ -70,9 +70,13 @@ type briefing struct {
 	out    Brief
 }
 
-func (b *Figures) brief(c *route.Call, _ route.None) (out Brief, err error) {
-	err = b.readWhole(c, c.Query("of"), func(r *reading) error {
-		p, ok := r.periodNamed(cmp.Or(c.Query("period"), spanWeek))
+func (b *Figures) brief(c *route.Call, _ route.None) (Brief, error) {
+	return b.briefOf(c, c.Query("of"), cmp.Or(c.Query("period"), spanWeek))
+}
+
+func (b *Figures) briefOf(c *route.Call, of, period string) (out Brief, err error) {
+	err = b.readWhole(c, of, func(r *reading) error {
+		p, ok := r.periodNamed(period)
 		if !ok || p.From > r.today {
 			return errs.ErrNotFound
 		}

@@ -283,7 +283,8 @@ func TestABusyWeekFitsOneSheet(t *testing.T) {
 		b.Take("duty", r, "card", matter.Input{Note: "本周内修好", Inputs: map[string]any{"colour": "normal", "limit": "1wd"}})
 	}
 	b.Advance(aWeek)
-	apptest.Call[figures.BriefRemarks](b, "duty", "setBriefRemarks", "period=2026-03-16", figures.BriefRemarks{Text: strings.Repeat("抓紧办理。", 40)})
+	remarks := figures.BriefRemarks{Text: strings.Repeat("抓紧办理。", 40)}
+	apptest.Call[figures.BriefRemarks](b, "duty", "setBriefRemarks", "period=2026-03-16", remarks)
 	page := string(apptest.Call[route.File](b, "duty", "getBriefPaper", "", nil).Body)
 	// Only a form that fits one sheet is set in the smallest type.
 	if !strings.Contains(page, `data-size="10.5"`) || !strings.Contains(page, "督办落实（共25件，列出") {

@@ -92,7 +92,7 @@ func (b *Figures) onWall(brief *Brief) (*BriefOnWall, error) {
 }
 
 func (b *Figures) release(c *route.Call, in BriefRelease) (out BriefOnWall, err error) {
-	brief, err := b.brief(c, route.None{})
+	brief, err := b.briefOf(c, "", spanWeek)
 	switch {
 	case err != nil:
 		return out, err

@@ -19,7 +19,8 @@ const props = defineProps<{ decision: Decision }>()
 const emit = defineEmits<{ close: []; done: [outcome: string] }>()
 const reference = useReference()
 const own = useSession().session?.box.organisation
-const units = computed(() => reference.organisations.filter((o) => o.parent === own && !o.closed && ['village', 'station'].includes(o.level)))
+const units = computed(() =>
+  reference.organisations.filter((o) => o.parent === own && !o.closed && ['village', 'station'].includes(o.level)))
 const limits = ['1wd', '3wd', '5wd', '10wd', '30d'] as const
 const text = ref(props.decision.text ?? '')
 const unit = ref('')

@@ -8,7 +8,7 @@ family: duty
 
 fields:
   - {key: from, title: {zh: 起始日期, en: First day}, type: date, required: true}
-  - {key: to, title: {zh: 截止日期, en: Last day}, type: date, required: true}
+  - {key: to, title: {zh: 截止日期, en: Last day}, type: date, required: true, future: true}
   - {key: remarks, title: {zh: 点评和下一步工作, en: Remarks and next steps}, type: text, sensitivity: team, max: 2000, lines: 5}
 
 states:
