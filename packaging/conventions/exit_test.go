@@ -16,6 +16,7 @@ var vouchers = map[string]string{
 	"core/view.ReleasedDigest":         "Somebody read this very story, and shared it.",
 	"core/lookup.WordingOf":            "The desk wrote or confirmed it for the unit.",
 	"feature/wall.words":               "The desk put the scene on the wall, or a sensor or an official warning wrote it.",
+	"feature/wall.example":             "Two people saw to it that a model case names nobody, and the second issued it.",
 	"core/view.ExportTitle":            "The matter was accepted under this title, or the desk worded it or its report.",
 	"feature/figures.forWall":          "The desk released these very words of the brief for the command room.",
 	"feature/matterlist.checkedResult": "The result was checked, or its kind has no check.",

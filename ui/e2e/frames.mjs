@@ -53,7 +53,8 @@ function withPoints(villages) {
   const live = Array.from({ length: points }, (_, i) => ({ id: `p${i}`, at: 1, tone: 'active', urgency: i % 50 ? 'normal' : 'urgent' }))
   const place = (e) => {
     const v = villages[Math.floor(Math.random() * villages.length)]
-    Object.assign(e, { lng: v.lng + Math.round((Math.random() - 0.5) * 2e4), lat: v.lat + Math.round((Math.random() - 0.5) * 2e4) })
+    const near = (degrees) => degrees + Math.round((Math.random() - 0.5) * 2e4)
+    Object.assign(e, { village: v.code, lng: near(v.lng), lat: near(v.lat) })
   }
   live.forEach(place)
   return (s) => {
@@ -76,11 +77,11 @@ export async function wall({ launch, url, duty, admin, report }) {
     ].map(([x, y]) => [(o.lng + x * 1e4) / 1e6, (o.lat + y * 1e4) / 1e6])
   const browser = await launch()
   const at = { browser, url, duty, villages, report }
-  await frames('schematic', at)
+  await frames('tiles', at)
   const painter = await browser.newPage({ viewport: { width: 256, height: 256 } })
   await admin.fetch('/basemap', { method: 'PUT', body: await groundAround(painter, villages[0]) })
   await painter.close()
-  await frames('centres', at)
+  await frames('based', at)
   await admin('DELETE', '/basemap')
   const taken = await admin(
     'POST',

@@ -1,4 +1,4 @@
-// A base map below the wall's cells, and water levels on it. The land is invented.
+// A base map below the wall's places, and water levels on it. The land is invented.
 import { zxyToTileId } from 'pmtiles'
 import { today } from './clock.mjs'
 import { assert, person, until } from './kit.mjs'
@@ -56,7 +56,7 @@ export async function groundAround(page, point) {
 }
 
 export async function groundTests({ url, context, test }) {
-  await test('a base map lies true below the cells, and a gauge stands on its water', async () => {
+  await test('a base map lies true below the places, and a gauge stands on its water', async () => {
     const [duty, admin] = await Promise.all(['duty', 'sysadmin'].map((who) => person(url, who)))
     const village = (await duty('GET', '/organisations')).body.items.find((o) => o.name === '枫源村')
     const point = { lng: village.lng + 4000, lat: village.lat - 6000 }
@@ -82,7 +82,7 @@ export async function groundTests({ url, context, test }) {
     }))
     await look('with')
     await admin('DELETE', '/basemap')
-    await wall.locator('[data-map=schematic]').waitFor()
+    await wall.locator('[data-map=tiles]').waitFor()
     await wall.context().close()
   })
 }

@@ -74,25 +74,35 @@ export async function measureNextPage({ geometry, font, alarms }) {
     if (all('.gauge.warns').length !== alarms) faults.push(`${all('.gauge.warns').length} gauges warn, not ${alarms}`)
   }
 
-  // Text, pictures, tiles, bars and the plots of charts fill a page. Frames, backgrounds and a map's grid lines do not.
-  const drawn = all('.wall img, .base, .tile, .land .area, .bars li i, .chart, .rings svg, .stages svg, .alarm, .incident .what')
-  const filled = [...things.filter((x) => x.node).map((x) => x.rect), ...drawn.map((x) => visible(x.getBoundingClientRect(), x))]
-  return { page: document.querySelector('.page').dataset.page, faults, filled: filled.filter(some).map((r) => r.toJSON()) }
+  // Text, pictures, tiles and the plots of charts fill a page, and so does a row from its first word to its last.
+  // Frames, backgrounds and a map's grid lines do not.
+  const page = document.querySelector('.page')
+  const inked = things.filter((x) => x.node && some(x.rect))
+  const rows = all('.list li, .bars li, .rows li, .person').map((row) => inked.filter((x) => row.contains(x.node)).map((x) => x.rect))
+  const around = (rects) => ({
+    left: Math.min(...rects.map((r) => r.left)), top: Math.min(...rects.map((r) => r.top)),
+    right: Math.max(...rects.map((r) => r.right)), bottom: Math.max(...rects.map((r) => r.bottom)),
+  })
+  const drawn = all('.page img, .base, .tile, .land .area, .chart, .rings svg, .stages svg')
+    .map((x) => visible(x.getBoundingClientRect(), x)).filter(some)
+  const filled = [...rows.filter((row) => row.length), ...[...inked.map((x) => x.rect), ...drawn].map((r) => [r])].map(around)
+  return { page: page.dataset.page, faults, filled, top: page.getBoundingClientRect().top }
 }
 
 /**
- * Returns the share of a screen that is empty. A point is empty if it lies in a square without content whose side is a seventh
- * of the screen's shorter one. That is about four lines of text, so gaps between rows and panels do not count, and holes do.
+ * Returns the share of a page, below its bands, that is empty. A point is empty if it lies in a square without content whose side
+ * is a seventh of the screen's shorter one. That is four lines of text, so gaps between rows do not count, and holes do.
  */
-export function emptyShare(filled, { width, height }) {
+export function emptyShare({ filled, top: below }, { width, height }) {
   const side = 7 // cells of a square
   const cell = Math.min(width, height) / (7 * side)
-  const [columns, rows] = [width, height].map((length) => Math.round(length / cell))
+  const [columns, rows, first] = [width, height, below].map((length) => Math.round(length / cell))
   const range = (from, to) => Array.from({ length: Math.max(0, to - from) }, (_, i) => from + i)
   const cellsOf = (left, top, right, bottom) => range(top, bottom).flatMap((y) => range(left, right).map((x) => y * columns + x))
   const used = new Set(filled.flatMap((r) => cellsOf(...[r.left, r.top, r.right, r.bottom].map((px) => Math.round(px / cell)))))
-  const squares = range(0, rows - side + 1).flatMap((y) => range(0, columns - side + 1).map((x) => cellsOf(x, y, x + side, y + side)))
-  return new Set(squares.filter((square) => !square.some((i) => used.has(i))).flat()).size / (columns * rows)
+  const squares = range(first, rows - side + 1)
+    .flatMap((y) => range(0, columns - side + 1).map((x) => cellsOf(x, y, x + side, y + side)))
+  return new Set(squares.filter((square) => !square.some((i) => used.has(i))).flat()).size / (columns * (rows - first))
 }
 /** These must be three quarters full: the usual wall and the broad one. */
 const mustBeFull = ['1920x1080', '7680x2160']
@@ -132,8 +142,8 @@ export async function assertLegible({ url, context }, name, options) {
       }, geometry.rows || 1))
       assert(ringing || sheets >= pages, `the wall has ${sheets} pages at ${size}`)
       for (let sheet = 0; sheet < sheets; sheet++) {
-        const { page, faults, filled } = await wall.evaluate(measureNextPage, { geometry, font, alarms })
-        const empty = !geometry.rows && mustBeFull.includes(`${width}x${height}`) ? emptyShare(filled, { width, height }) : 0
+        const { page, faults, ...content } = await wall.evaluate(measureNextPage, { geometry, font, alarms })
+        const empty = !geometry.rows && mustBeFull.includes(`${width}x${height}`) ? emptyShare(content, { width, height }) : 0
         if (empty > 1 / 4) faults.push(`${Math.round(100 * empty)} % of the page ${page} are empty`)
         for (const fault of faults) found.set(fault, new Set(found.get(fault)).add(size))
         if (faults.length || !i) await look(wall, `wall-${name}-${size}-${page}-${sheet}`)

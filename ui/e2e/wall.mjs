@@ -46,16 +46,41 @@ export default async function ({ url, password, context, test, box }) {
     await assertLegible({ url, context }, 'township', { ready: '.label' })
   })
 
+  await test('so are the pages for visitors, with a welcome line', async () => {
+    await duty('PUT', '/wall/title', { welcome: '热烈欢迎各位领导莅临指导' })
+    await assertLegible({ url, context }, 'visitors', { ready: '.example', layout: 'visitor', pages: 3 })
+    await duty('PUT', '/wall/title', {})
+  })
+
+  await test('visitors see the township and its results, and nothing of deadlines or stages', async () => {
+    const hall = await context({ viewport: { width: 1600, height: 900 } })
+    await hall.addCookies(duty.cookies)
+    const page = await hall.newPage()
+    await page.goto(`${url}/wall?layout=visitor`)
+    await page.locator('h1', { hasText: '枫桥镇综治中心' }).click()
+    await page.locator('.example').waitFor()
+    const first = await page.locator('.page').innerText()
+    for (const words of ['村（社区）', '常住人口', '受理事项', '村级办结占比', '调解成功率', '协议金额', '满意率', '典型案例']) {
+      assert(first.includes(words), `the first page lacks ${words}`)
+    }
+    await picture(page, 'wall')
+    for (const next of ['mediation', 'week', 'profile']) {
+      await page.keyboard.press('ArrowRight')
+      const text = await page.locator(`[data-page=${next}]`).innerText()
+      assert(!/超期|待受理|待签收|亮牌/.test(text), text)
+    }
+    await hall.close()
+  })
+
   await test('the newest events of the demo have different topics', async () => {
     const room = await context({ viewport: { width: 1600, height: 900 } })
     await room.addCookies(duty.cookies)
     const page = await room.newPage()
     await page.goto(`${url}/wall`)
     await page.locator('h1').click() // This allows sound, and holds the page.
-    await page.locator('.hours p').waitFor()
+    await page.locator('.hours li.now').waitFor()
     const topics = (await page.locator('.live li b').allInnerTexts()).slice(0, 7)
     assert(new Set(topics).size >= 4, topics.join())
-    await picture(page, 'wall')
     await room.close()
   })
 
@@ -103,7 +128,7 @@ export default async function ({ url, password, context, test, box }) {
     own.layouts[0].pages = [own.layouts[0].pages[1]]
     const changed = await admin('PUT', '/wall/layouts', own)
     assert(changed.body.version === own.version + 1, JSON.stringify(changed.body))
-    await wall.locator('h1', { hasText: '调解案件' }).waitFor()
+    await wall.locator('.top', { hasText: '调解案件' }).waitFor()
     await wall.keyboard.press('ArrowRight') // The next layout must begin with its first page wherever this one stands.
     await admin('PUT', '/wall/layouts', {
       ...changed.body,
@@ -111,7 +136,7 @@ export default async function ({ url, password, context, test, box }) {
         .map((l) => ({ ...l, pages: [{ id: 'overview', panels: ['map', 'figures', 'hours', 'live', 'duty'] }], seconds: 3600 }))
         .map((l) => (l.id === 'visitor' ? { ...l, pages: own.layouts[3].pages } : l)),
     })
-    await wall.locator('h1', { hasText: '此刻' }).waitFor() // which stays from here on
+    await wall.locator('.top', { hasText: '此刻' }).waitFor() // which stays from here on
   })
 
   await test('an event comes to the wall by itself, without text or names', async () => {
@@ -135,15 +160,15 @@ export default async function ({ url, password, context, test, box }) {
     const { items } = (await admin('GET', '/displays')).body
     const display = items.find((d) => d.name === '大厅')
     await admin('PUT', `/displays/${display.id}`, { name: '大厅', geometry: { ...seamless, wide_pm: 2000 } })
-    await until('more panels on a wall that shows the picture twice as wide', () =>
+    await until('more columns on a wall that shows the picture twice as wide', () =>
       wall.evaluate(
         () =>
-          document.querySelectorAll('.panel').length === 7 &&
+          document.querySelectorAll('.column').length === 5 &&
           Math.abs(document.querySelector('.wall').getBoundingClientRect().width - innerWidth) < 2,
       ),
     )
     await admin('PUT', `/displays/${display.id}`, { name: '大厅', geometry: seamless })
-    await until('the usual ones again', async () => await wall.locator('.panel').count() === 5)
+    await until('the usual ones again', async () => await wall.locator('.column').count() === 3)
     await wall.evaluate(axe.source)
     const found = await wall.evaluate(() => window.axe.run(document, { runOnly: ['wcag2a', 'wcag2aa', 'wcag21aa'] }))
     assert(!found.violations.length, found.violations.map((v) => `${v.id}: ${v.nodes[0].html}`).join(' '))
@@ -207,7 +232,7 @@ export default async function ({ url, password, context, test, box }) {
 
   await test('outlines of a GeoJSON file change the map; a wrong file is refused with a sentence', async () => {
     const map = () => wall.locator('.map').getAttribute('data-map')
-    assert((await map()) === 'schematic', 'the map begins schematic')
+    assert((await map()) === 'tiles', 'the map does not begin as tiles')
     const villages = (await admin('GET', '/organisations')).body.items.filter(
       (o) => o.level === 'village' && o.parent === township && o.lng,
     )
@@ -242,8 +267,11 @@ export default async function ({ url, password, context, test, box }) {
       !JSON.stringify(await wall.evaluate(() => fetch('/api/v1/wall/outlines').then((r) => r.json()))).includes('李四'),
       'properties of the file reach the wall',
     )
+    await admin('POST', '/organisations', { name: '无界村', level: 'village', parent: township })
+    await wall.locator('.map .tile', { hasText: '无界' }).waitFor() // It has neither outline nor position.
+    assert(await wall.locator('.map .area').count() === villages.length + 1, 'a village is missing from the map')
     assert((await admin('DELETE', '/outlines')).status === 204, 'not removed')
-    await until('the schematic map', async () => (await map()) === 'schematic')
+    await until('tiles again', async () => (await map()) === 'tiles')
   })
 
   await test('figures turn grey when the box hangs, and live again when it answers', async () => {

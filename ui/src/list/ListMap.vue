@@ -1,9 +1,8 @@
 <script setup lang="ts">
-// The whole list as a map: counted by village, or at real positions together with the registers that have places.
+// The whole list as a map: counted by village on tiles, or at real positions together with the registers that have places.
 import { computed, ref, watch } from 'vue'
 import { api } from '../shared/api'
 import type { Schemas } from '../shared/behind'
-import { cells, frame } from '../shared/cells'
 import { heat, shades } from '../shared/heat'
 import { lazy } from '../shared/pending'
 import { useResource, useTask } from '../shared/resource'
@@ -36,14 +35,10 @@ const areas = computed(() => {
   const level = by.value === 'town' ? 'township' : 'village'
   return reference.organisations.filter((o) => there.has(o.code) || (o.level === level && o.parent === parent && !o.closed)).map((o) => {
     const matters = there.get(o.code) ?? []
-    return { code: o.code, name: o.name, lng: o.lng ?? 0, lat: o.lat ?? 0, n: matters.length, late: matters.filter((m) => m.late).length }
+    return { code: o.code, name: o.name, n: matters.length, late: matters.filter((m) => m.late).length }
   })
 })
 const ranked = computed(() => areas.value.filter((a) => a.n).sort((a, b) => b.n - a.n))
-const drawn = computed(() => {
-  const placed = areas.value.filter((a) => a.lng)
-  return placed.length ? cells(placed).map((cell, i) => ({ ...cell, ...placed[i], ...heat(placed[i].n, ranked.value[0]?.n ?? 0) })) : []
-})
 
 const colours = ['#0b4f8a', '#1b7f5c', '#8a4b08', '#6b3fa0', '#9b1c4a', '#2f6f7e', '#5b5f0a', '#4a4a8c']
 const registers = useResource(() => api.get('/registers'))
@@ -69,7 +64,7 @@ const spots = computed<Spot[]>(() => [
   ...shown.value,
 ])
 const placed = computed(() =>
-  (real.value ? props.places.filter((p) => p.lng).length : drawn.value.reduce((sum, area) => sum + area.n, 0)))
+  (real.value ? props.places.filter((p) => p.lng).length : areas.value.reduce((sum, area) => sum + area.n, 0)))
 
 const mostPicked = 50
 const picked = ref('')
@@ -97,16 +92,14 @@ const pickedRows = computed(() => {
         </span>
       </p>
       <PlacesMap v-if="real" :spots="spots" :town="town" @pick="picked = $event" />
-      <svg v-else-if="drawn.length" :viewBox="frame(drawn)" :font-size="Math.min(16, 72 / Math.sqrt(drawn.length))" aria-hidden="true">
-        <path
-          v-for="c in drawn" :key="c.code" :d="c.path" :class="{ idle: !c.n }" :fill="c.background"
-          @click="emit('narrow', by, c.code)"
-        />
-        <text v-for="c in drawn" :key="c.code" :x="c.x" :y="c.y" :fill="c.color" :class="{ idle: !c.n }">
-          {{ c.name.slice(0, 4) }}
-          <tspan :x="c.x" dy="1.15em">{{ c.n || '' }}{{ c.late ? ` ▲${c.late}` : '' }}</tspan>
-        </text>
-      </svg>
+      <div v-else class="tiles">
+        <button
+          v-for="a in areas" :key="a.code" type="button" class="bare" :class="{ idle: !a.n }" :style="a.n ? heat(a.n, ranked[0].n) : {}"
+          @click="emit('narrow', by, a.code)"
+        >
+          {{ a.name }} <b class="num">{{ a.n }}{{ a.late ? ` ▲${a.late}` : '' }}</b>
+        </button>
+      </div>
     </div>
     <section class="pile side" :aria-label="t('map.side')">
       <p v-if="problem || registers.problem.value" class="error" role="alert">{{ problem || registers.problem.value }}</p>
@@ -147,13 +140,10 @@ const pickedRows = computed(() => {
 <style scoped>
 .both { display: grid; grid-template-columns: minmax(0, 1fr) 280px; gap: var(--gap); align-items: start; }
 .both > div > .row { margin-bottom: 6px; }
-svg { width: 100%; height: calc(100vh - 240px); min-height: 320px; }
-path { stroke: var(--card); stroke-width: 2.5; cursor: pointer; }
-path:hover { opacity: .8; }
-path.idle { fill: var(--brand-pale); }
-text { text-anchor: middle; pointer-events: none; }
-text.idle { fill: var(--soft); }
-tspan { font-weight: 700; }
+.tiles { display: grid; grid-template-columns: repeat(auto-fill, minmax(116px, 1fr)); gap: 6px; }
+.tiles button { display: grid; place-content: center; min-height: 84px; padding: 4px; border-radius: 6px; text-align: center; }
+.tiles b { font-size: 20px; }
+.tiles .idle { background: var(--brand-pale); color: var(--soft); }
 i { display: inline-block; width: 14px; height: 10px; }
 .side { max-height: calc(100vh - 205px); min-height: 240px; overflow: auto; font-size: 14px; }
 h2 { color: var(--soft); font-size: 13px; }

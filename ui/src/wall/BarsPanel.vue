@@ -19,8 +19,11 @@ const shown = computed(() => {
   const first = props.bars.filter((b) => b.name !== t('wall.types.other')).slice(0, room.value - 1)
   return [...first, { name: t('wall.types.other'), n: props.bars.reduce((sum, b) => sum + (first.includes(b) ? 0 : b.n), 0) }]
 })
+/** scale lets a few bars fill a tall panel. */
+const scale = computed(() =>
+  Math.max(1, Math.min(1.5, box.value.height / unit.value / props.bars.length / 90, box.value.width / unit.value / 340)))
 const most = computed(() => Math.max(1, ...shown.value.map((b) => b.n)))
-watch([() => box.value.width, () => JSON.stringify(props.bars)], () => { lost.value = 0 })
+watch([box, () => JSON.stringify(props.bars)], () => { lost.value = 0 })
 watch([box, shown], () => {
   if (room.value > 1 && list.value!.scrollHeight > list.value!.clientHeight + 1) lost.value++
 }, { flush: 'post' })
@@ -28,7 +31,7 @@ watch([box, shown], () => {
 
 <template>
   <WallPanel :title="title" :note="ranking && bars.length > room ? t('wall.places.of', { n: bars.length }) : ''" class="bars">
-    <ul ref="target">
+    <ul ref="target" :style="{ '--scale': scale }">
       <li v-for="b in shown" :key="b.name">
         <span>{{ b.name }}</span>
         <b>{{ b.n }}</b>

@@ -28,7 +28,7 @@ const named = (i: number) => i % every.value === 0 && i + every.value <= props.c
     <li v-for="(c, i) in columns" :key="i" :class="c.look">
       <div>
         <i v-if="c.behind !== undefined" class="behind" :style="{ '--part': c.behind / most }" />
-        <i :class="{ empty: !c.n }" :style="{ '--part': (c.n ?? 0) / most }"><b v-if="numbers && (c.n || every === 1)">{{ c.n }}</b></i>
+        <i :style="{ '--part': (c.n ?? 0) / most }"><b v-if="numbers && (c.n || columns.length < 15)">{{ c.n }}</b></i>
       </div>
       <span>{{ named(i) ? c.name : '' }}</span>
     </li>

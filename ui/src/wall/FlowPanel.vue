@@ -16,7 +16,7 @@ const stages = computed(() => {
     const [own, next] = [f, all[i + 1] ?? f].map((x) => 1 + (49 * x.n) / most)
     const side = (sign: number) => [50 + sign * own, 50 + sign * next]
     const [[a, b], [c, d]] = [side(-1), side(1)]
-    return { ...f, d: `M0,${a}H55C80,${a} 75,${b} 100,${b}V${d}C75,${d} 80,${c} 55,${c}H0Z` }
+    return { ...f, d: `M0,${a}H70C88,${a} 84,${b} 100,${b}V${d}C84,${d} 88,${c} 70,${c}H0Z` }
   })
 })
 const after = computed(() => {
@@ -29,8 +29,8 @@ const after = computed(() => {
   <WallPanel :title="t('wall.flow.title')" class="flow">
     <div class="stages">
       <div v-for="s in stages" :key="s.id">
-        <p><span>{{ s.name }}</span><b>{{ s.text }}</b></p>
         <svg viewBox="0 0 100 100" preserveAspectRatio="none" aria-hidden="true"><path :d="s.d" /></svg>
+        <p><span>{{ s.name }}</span><b>{{ s.text }}</b></p>
       </div>
     </div>
     <div class="after optional">

@@ -4,8 +4,9 @@ import type { Sheet } from './frame'
 import type { Panel } from './panels'
 
 const props = defineProps<{ sheet: Sheet; panels: Record<string, Panel>; title?: string }>()
-/** grows shares out the height of a column beyond what every panel needs. */
-const grows = (name: string) => ({ '--grow': Math.max(1, Math.min(800, props.panels[name].fills) - 170) })
+/** grows shares out the height of a column beyond what every panel needs. A page's own panels get more of it. */
+const grows = (name: string) =>
+  ({ '--grow': Math.max(1, Math.min(props.sheet.own.includes(name) ? 800 : 360, props.panels[name].fills) - 170) })
 </script>
 
 <template>
@@ -23,7 +24,8 @@ const grows = (name: string) => ({ '--grow': Math.max(1, Math.min(800, props.pan
       <div v-if="c.columns.length" class="columns">
         <div v-for="(names, i) in c.columns" :key="i" class="column">
           <component
-            :is="panels[n].is" v-for="n in names" :key="n" v-bind="panels[n].props" :class="{ main: n === sheet.main }" :style="grows(n)"
+            :is="panels[n].is" v-for="n in names" :key="n" v-bind="panels[n].props" :class="{ main: n === sheet.own[0] }"
+            :style="grows(n)"
           />
         </div>
       </div>

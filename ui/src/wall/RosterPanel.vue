@@ -16,9 +16,11 @@ const shifts = computed(() => (data.roster ?? []).filter((s) => s.start !== data
   <WallPanel :title="t('wall.roster.title')" class="list roster">
     <ul>
       <li v-for="s in shifts" :key="s.start">
-        <p><b>{{ weekday(s.start) }} {{ nameOf(s.slot) }}</b></p>
-        <p v-if="!s.staff.length" class="amber"><span>▲ {{ t('wall.duty.uncovered') }}</span></p>
-        <p v-else class="soft"><span>{{ crewOf(s).map((p) => p.name).join(t('mark.and')) || '–' }}</span></p>
+        <p>
+          <b>{{ weekday(s.start) }} {{ nameOf(s.slot) }}</b>
+          <span v-if="!s.staff.length" class="amber">▲ {{ t('wall.duty.uncovered') }}</span>
+          <span v-else class="soft">{{ crewOf(s).map((p) => p.name).join(t('mark.and')) }}</span>
+        </p>
       </li>
     </ul>
   </WallPanel>

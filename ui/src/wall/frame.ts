@@ -14,8 +14,8 @@ export interface Offer extends Page { spare: string[]; fills(panel: string): num
  *  what stands on top over its whole width, and columns of panels. Its place
  *  and extent count tracks of the grid. */
 export interface Cell { x: number; y: number; w: number; h: number; top: string[]; columns: string[][] }
-/** Sheet is one picture of a page. */
-export interface Sheet { id: string; main: string; cells: Cell[]; columns: string; rows: string }
+/** Sheet is one picture of a page. own are the page's own panels, the large one first. */
+export interface Sheet { id: string; own: string[]; cells: Cell[]; columns: string; rows: string }
 export interface Frame {
   unit: number // px
   columns: number // pictures that bezels part, of the whole wall
@@ -56,19 +56,18 @@ export function frameOf(width: number, height: number, g: Geometry, pages: Offer
     const listed = shownPanels(p.panels)
     const panels = listed.filter(p.fills)
     const spare = listed.length > 1 || sides(size) > 1 ? p.spare.filter((n) => !listed.includes(n) && p.fills(n)) : []
-    return panels.length ? lay({ ...p, panels, spare }).map((sheet) => ({ ...sheet, main: panels[0] })) : []
+    return panels.length ? lay({ ...p, panels, spare }).map((sheet) => ({ ...sheet, own: panels })) : []
   })
   return { unit, columns, rows, head, narrow: size.width / columns < 600, sheets }
 }
 
 /** sides is how many columns of panels stand on either side of the large one. */
 const sides = (size: Size) => Math.max(1, Math.min(4, Math.floor((size.width - 900) / 1100)))
-/** strips can lie across the top of the large panel, and charts along its foot. */
-const strips = ['figures', 'year', 'profile', 'results', 'rates', 'mediation']
+/** A chart can lie along the foot of the large panel. */
 const isChart = (name: string) => ['hours', 'months', 'trend'].includes(name)
 /** lists gain nothing by more width than a column's, even as the first of a page. */
-const lists = [...strips, 'overdue', 'live', 'cards', 'places', 'types', 'states', 'outcomes', 'events', 'disputes', 'duty', 'roster',
-  'forces', 'example', 'hours']
+const lists = ['figures', 'year', 'profile', 'results', 'rates', 'mediation', 'forces', 'overdue', 'live', 'cards', 'places', 'types',
+  'states', 'outcomes', 'events', 'disputes', 'duty', 'roster', 'example', 'hours']
 
 function split(p: Page, onTop = ['figures', 'year']) {
   const [main, ...rest] = p.panels
@@ -93,7 +92,7 @@ function deal<T>(list: T[], n: number): T[][] {
   return out
 }
 
-type Picture = Omit<Sheet, 'main'>
+type Picture = Omit<Sheet, 'own'>
 interface Size { width: number; height: number }
 /** open lays a page out where no bezel crosses it: the large panel in the
  *  middle, the others on both sides; on a tall screen below it; and where
@@ -104,7 +103,7 @@ function open(p: Offer, size: Size): Picture[] {
   const height = size.height - strip
   if (size.width < size.height * 1.2 && size.width >= 2 * column) {
     const deep = Math.max(1, Math.floor(height / 2 / panel))
-    return chunks(rest, 2 * deep).map((part) => {
+    return chunks([...rest, ...p.spare.slice(0, Math.max(0, 4 - rest.length))], 2 * deep).map((part) => {
       if (!part.length) return { id: p.id, columns: '1fr', rows: '1fr', cells: [centre] }
       const below: Cell = { x: 1, y: 2, w: 1, h: 1, top: part.filter((n) => n === 'hours'),
         columns: deal(part.filter((n) => n !== 'hours'), 2) }
@@ -132,33 +131,43 @@ function balanced(list: string[], n: number, deep: number, fills: (column: strin
   return ways.sort((a, b) => spread(a) - spread(b))[0]
 }
 
-/** around has the large panel in the middle, and as many columns beside it as the other panels fill. Spare panels join while
- *  there is room. A page that begins with a list has equal columns and no middle. */
+/** around has the large panel in the middle, and as many columns beside it as the other panels fill. Spare panels join the
+ *  emptiest. A page that begins with a list has equal columns and no middle. */
 function around(p: Offer, size: Size, deep: number): Picture[] {
-  const [side, width, height] = [sides(size), size.width, size.height - strip]
+  const height = size.height - strip
   const fills = (names: string[]) => names.reduce((sum, n) => sum + Math.min(height, p.fills(n)), 0)
-  const large = !lists.includes(p.panels[0])
-  const { main, top, rest } = split(p, ['year'])
-  const under = large ? rest.filter(isChart).slice(0, 1) : []
-  const beside = large ? rest.filter((n) => !under.includes(n)) : [...p.panels]
-  const room = large ? 2 * side : Math.floor(width / column)
-  for (const name of p.spare) if (fills(beside) < 0.9 * room * height && beside.length < room * deep) beside.push(name)
-  // What is done about an emergency stands at the top right.
-  if (beside.includes('incident')) beside.push(...beside.splice(beside.indexOf('incident'), 1))
-  // Too little for a column lies across the top.
-  if (large && !top.length && beside.length === 1 && strips.includes(beside[0])) top.push(beside.pop()!)
-  return chunks(beside, room * deep).map((part) => {
-    const n = Math.max(Math.ceil(part.length / deep), Math.min(room, part.length, Math.round(fills(part) / height + 0.1)))
-    const columns = balanced(part, n, deep, fills).map((names) => (names.includes('incident') ? names.reverse() : names))
-    const left = columns.slice(0, columns.length >> 1)
-    const all = large ? [...left, [main, ...under], ...columns.slice(left.length)] : columns
-    const middle = p.panels.includes('incident') ? 46 : 56 + 22 * (side - 1) + 20 * (room - n)
-    const share = (names: string[]) => (large && names[0] === main ? middle : names.includes('incident') ? 34 : 26)
+  const [large, emergency] = [!lists.includes(p.panels[0]), p.panels.includes('incident')]
+  const { main, top, rest } = split(p, fills(p.panels.slice(1)) > 2 * height ? ['year'] : [])
+  const under = rest.filter(isChart).slice(0, 1)
+  const room = large ? 2 * sides(size) : Math.floor(size.width / column)
+  function filled(own: string[], n: number) {
+    const columns = balanced(own, Math.min(n, own.length), deep, fills)
+    while (columns.length < n) columns.splice(emergency ? 0 : n, 0, []) // What is done about an emergency stays on the right.
+    for (const name of p.spare) {
+      const [emptiest] = columns.filter((names) => names.length < deep).sort((a, b) => fills(a) - fills(b))
+      if (emptiest && fills(emptiest) < 0.75 * height) emptiest.push(name)
+    }
+    return columns
+  }
+  const cell = (x: number, y: number, columns: string[][], on: string[] = []): Cell => ({ x, y, w: 1, h: 1, top: on, columns })
+  return chunks(large ? rest.filter((n) => !under.includes(n)) : p.panels, room * deep).map((own) => {
+    const fewest = Math.max(1, Math.ceil(own.length / deep))
+    const ways = Array.from({ length: room - fewest + 1 }, (_, i) => filled(own, room - i))
+    const full = ways.find((columns) => columns.every((names) => fills(names) > 0.65 * height))
+    const columns = full ?? ways[ways.length - 1]
+    if (large && !full && !emergency && columns.length === 1) { // Too little for a column lies in a row below.
+      const below = [...columns[0], ...under].map((name) => [name])
+      const cells = [cell(1, 1, [[main]], top), ...(below.length ? [cell(1, 2, below)] : [])]
+      return { id: p.id, columns: 'minmax(0, 1fr)', rows: `minmax(0, 2fr)${below.length ? ' minmax(0, 1fr)' : ''}`, cells }
+    }
+    const middle = [main, ...under]
+    const all = large ? [...columns.slice(0, columns.length >> 1), middle, ...columns.slice(columns.length >> 1)] : columns
+    const wide = emergency ? 42 : 34 + 22 * sides(size) + 22 * (room - columns.length)
     return {
       id: p.id,
       rows: 'minmax(0, 1fr)',
-      columns: all.map((names) => `minmax(0, ${share(names)}fr)`).join(' '),
-      cells: all.map((names, i) => ({ x: i + 1, y: 1, w: 1, h: 1, top: large && names[0] === main ? top : [], columns: [names] })),
+      columns: all.map((names) => `minmax(0, ${names === middle ? wide : names.includes('incident') ? 34 : 26}fr)`).join(' '),
+      cells: all.map((names, i) => cell(i + 1, 1, [names], names === middle ? top : [])),
     }
   })
 }
@@ -166,7 +175,7 @@ function around(p: Offer, size: Size, deep: number): Picture[] {
 /** between lays a page out on pictures that bezels part. Only the map and the county's lines spread
  *  over several of them, and keep their names off the bezels. What finds no
  *  room beside the large panel follows on a sheet without it. */
-function between(p: Page, size: Size, columns: number, all: number, head: boolean): Picture[] {
+function between(p: Offer, size: Size, columns: number, all: number, head: boolean): Picture[] {
   const { main, top, rest: whole } = split(p)
   const parts = whole.includes('incident') ? ['head', ...whole.filter((n) => n === 'scene'), 'tasks'] : []
   const rest = [...parts, ...whole.filter((n) => n !== 'incident' && !parts.includes(n))]
@@ -185,8 +194,11 @@ function between(p: Page, size: Size, columns: number, all: number, head: boolea
   const beside = free.filter((f) => f.x < x || f.x >= x + w || f.y < centre.y)
   const roomOf = (y: number, topped: boolean) =>
     wide * Math.floor((one.height - (y === 1 && !head ? strip : 0) - (topped ? figures : 0)) / panel)
-  /** fill takes from the list what the pictures have room for. */
+  const spare = [...p.spare]
+  /** fill takes from the list what the pictures have room for, and then spare panels. */
   function fill(cells: typeof free, list: string[], on: string[], least = 0): Picture {
+    const room = cells.reduce((sum, f, i) => sum + Math.min(wide, roomOf(f.y, !i && on.length > 0)), 0)
+    list.push(...spare.splice(0, Math.max(0, room - list.length)))
     const taken = cells.map((f, i): Cell => {
       const n = Math.min(Math.max(least, roomOf(f.y, !i && on.length > 0)), Math.ceil(list.length / (cells.length - i)))
       return { ...f, w: 1, h: 1, top: i ? [] : on, columns: deal(list.splice(0, n), wide) }

@@ -71,7 +71,7 @@ export function panelsOf(data: Snapshot, page: string, onOpen: (code: string) =>
     live: { is: LivePanel, props: { visitors }, fills: rows(data.live.length) },
     cards: { is: CardsPanel, fills: rows(data.cards.length, 70) },
     duty: { is: DutyPanel, fills: when(data.duty.slot || shifts, page === 'duty' ? 460 : 180) },
-    roster: { is: RosterPanel, fills: rows(shifts) },
+    roster: { is: RosterPanel, fills: rows(shifts, 70) },
     forces: numbers('forces', t('wall.forces.title'), forces(outlook?.forces)),
     lines: { is: LinesPanel, props: { onOpen }, fills: when(county, 700) },
     incident: { is: IncidentPanel, fills: emergency },

@@ -33,11 +33,11 @@ describe('frame', () => {
   it('has the large panel in the middle, and more on both sides of a broad wall', () => {
     const spare = companionsOf('overview', false, false)
     expect(columnsOf(1920, offer(page, [], spare))).toEqual([['figures rates', 'map hours', 'live duty']])
-    expect(columnsOf(3840, offer(page, [], spare))).toEqual([['figures rates', 'live duty', 'map hours', 'overdue types', 'trend events']])
+    expect(columnsOf(3840, offer(page, [], spare))).toEqual([['figures overdue', 'rates types', 'map hours', 'live trend', 'duty events']])
   })
   it('gives the room of a panel with nothing to say to its neighbours, and skips a page with none', () => {
     expect(columnsOf(1920, offer(page, ['hours', 'rates', 'duty']))).toEqual([['map', 'figures live']])
-    expect(columnsOf(1920, offer(page, ['hours', 'rates', 'duty', 'live']))).toEqual([['figures map']])
+    expect(columnsOf(1920, offer(page, ['rates', 'duty', 'live']))).toEqual([['map', 'figures hours']])
     expect(columnsOf(1920, offer(page, ['map', 'hours']))).toEqual([['figures rates', 'live duty']])
     expect(columnsOf(1920, offer(page, page.panels, ['trend']), offer({ id: 'week', panels: ['week'] }, [], ['trend']))).toEqual([['week']])
   })

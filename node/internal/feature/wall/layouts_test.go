@@ -3,6 +3,9 @@ package wall_test
 import (
 	"encoding/json"
 	"errors"
+	"os"
+	"path/filepath"
+	"reflect"
 	"slices"
 	"strings"
 	"testing"
@@ -52,6 +55,38 @@ func TestLayouts(t *testing.T) {
 	b.Start()
 	if s := b.Features.Wall.Screen("", ""); s.Layout != "normal" || s.Seconds != 45 || len(s.Pages) == 0 {
 		t.Errorf("after a restart: %+v", s)
+	}
+}
+
+// TestStoredLayoutsOfEarlierReleases: those that nobody changed get today's pages, and the others stay.
+func TestStoredLayoutsOfEarlierReleases(t *testing.T) {
+	t.Parallel()
+	page := func(id, panels string) api.WallPage { return api.WallPage{ID: id, Panels: strings.Fields(panels)} }
+	mediation, week, duty := page("mediation", "flow types states"), page("week", "week rates types"), page("duty", "duty roster forces")
+	for release, late := range map[string]api.WallPage{
+		"22b4406": page("villages", "skyline overdue cards"), "c2a23a44": page("cards", "overdue cards"),
+	} {
+		b := apptest.New(t)
+		shipped := b.Features.Wall.Layouts().Layouts
+		stored := api.WallLayouts{Format: 1, Version: 3, Layouts: []api.WallLayout{
+			{ID: "normal", Seconds: 45, Pages: []api.WallPage{page("overview", "map figures hours live duty"), mediation, late, week, duty,
+				page("county", "lines")}},
+			{ID: "emergency", Seconds: 60, Pages: []api.WallPage{late, duty}},
+			{ID: "meeting", Seconds: 60, Pages: []api.WallPage{week, late, mediation, page("petition", "trend figures types outcomes")}},
+			{ID: "visitor", Seconds: 30, Pages: []api.WallPage{page("overview", "map figures hours live"), mediation, week}},
+		}}
+		file, err := json.Marshal(map[string]any{"arranged": stored})
+		fixture.Must(t, err)
+		b.Stop()
+		dir := filepath.Join(b.Dir, records.WallDir)
+		fixture.Must(t, errors.Join(os.MkdirAll(dir, 0o700), os.WriteFile(filepath.Join(dir, "screens.json"), file, 0o600)))
+		b.Start()
+		shipped[1].Pages = stored.Layouts[1].Pages
+		for i, got := range b.Features.Wall.Layouts().Layouts {
+			if !reflect.DeepEqual(got.Pages, shipped[i].Pages) || got.Seconds != stored.Layouts[i].Seconds {
+				t.Errorf("%s: %+v, not %+v", release, got, shipped[i])
+			}
+		}
 	}
 }
 
@@ -134,7 +169,7 @@ func TestVisitors(t *testing.T) {
 				HolderName: inside,
 			},
 			Alarms: []api.WallAlarm{{Title: inside}},
-			Live:   []api.WallEvent{{VillageName: "公开"}, {VillageName: inside, Urgency: records.UrgencyEmergency}},
+			Live:   []api.WallEvent{{VillageName: inside}, {VillageName: inside, Urgency: records.UrgencyEmergency}},
 			Sections: []api.WallSection{
 				{
 					Overdue:  []api.WallOverdue{{HolderName: inside}},
@@ -151,10 +186,17 @@ func TestVisitors(t *testing.T) {
 		}
 		return string(body)
 	}
-	if n := strings.Count(snapshot("normal"), inside); n != 10 {
-		t.Errorf("the house sees %d of 10", n)
+	if n := strings.Count(snapshot("normal"), inside); n != 11 {
+		t.Errorf("the house sees %d of 11", n)
 	}
-	if got := snapshot("visitor"); strings.Contains(got, inside) || strings.Count(got, "公开") != 2 {
+	if got := snapshot("visitor"); strings.Contains(got, inside) || strings.Count(got, "公开") != 1 {
 		t.Errorf("visitors get %s", got)
+	}
+	own := b.Features.Wall.Layouts()
+	own.Layouts[3].Pages[0].Panels[1] = "live"
+	_, err := b.Features.Wall.SetLayouts(b.People["duty"], own)
+	fixture.Must(t, err)
+	if got := snapshot("visitor"); strings.Count(got, inside) != 1 {
+		t.Errorf("with the newest events on their page, visitors get not just the ordinary one: %s", got)
 	}
 }

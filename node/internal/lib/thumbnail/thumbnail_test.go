@@ -7,6 +7,7 @@ import (
 	"image/gif"
 	"image/jpeg"
 	"image/png"
+	"io"
 	"testing"
 
 	"golang.org/x/image/bmp"
@@ -30,7 +31,7 @@ func FuzzThumbnail(f *testing.F) {
 	f.Add([]byte("RIFF\x1a\x00\x00\x00WEBPVP8L\x0d\x00\x00\x00\x2f\x00\x00\x00\x10\x07\x10\x11\x11\x88\x88\xfe\x07\x00"))
 	f.Fuzz(func(t *testing.T, file []byte) {
 		const edge = 8
-		out, err := small(bytes.NewReader(file), edge)
+		out, err := Of(t.Context(), io.NopCloser(bytes.NewReader(file)), edge)
 		if errors.Is(err, ErrNoPicture) {
 			return
 		}

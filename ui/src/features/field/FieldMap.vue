@@ -1,10 +1,9 @@
 <script setup lang="ts">
-// The township under a thumb: base map and outlines where the box has them, else the villages'
-// centres with the ground nearest to each. A pin that can be moved stays in the middle.
-import { Delaunay } from 'd3-delaunay'
+// The township under a thumb: base map and outlines where the box has them, and the villages'
+// centres. A pin that can be moved stays in the middle.
 import Feature from 'ol/Feature'
 import GeoJSON from 'ol/format/GeoJSON'
-import { Point as Dot, Polygon } from 'ol/geom'
+import { Point as Dot } from 'ol/geom'
 import { defaults } from 'ol/interaction/defaults'
 import VectorLayer from 'ol/layer/Vector'
 import OLMap from 'ol/Map'
@@ -41,20 +40,10 @@ function spot(p: Partial<Point>, colour: string, radius: number, name = '') {
   return f
 }
 
-function areas(): Feature[] {
-  if (outlines) return new GeoJSON().readFeatures(outlines, { featureProjection: 'EPSG:3857' })
-  const points = placed.map(at) as [number, number][]
-  const [xs, ys] = [0, 1].map((axis) => points.map((p) => p[axis]))
-  const rim = 2000 // metres
-  const cells = points.length
-    ? [...Delaunay.from(points).voronoi([Math.min(...xs) - rim, Math.min(...ys) - rim, Math.max(...xs) + rim, Math.max(...ys) + rim])
-      .cellPolygons()]
-    : []
-  return cells.map((cell) => new Feature({ geometry: new Polygon([cell]), code: placed[cell.index].code }))
-}
+const areas = outlines ? new GeoJSON().readFeatures(outlines, { featureProjection: 'EPSG:3857' }) : []
 const areaStyle = (code: string) => new Style({
   fill: new Fill({ color: [own?.code, grid].includes(code) ? 'rgba(11, 74, 143, .14)' : 'transparent' }),
-  stroke: new Stroke({ color: '#6d84a0', width: code === grid ? 3 : 1.5, lineDash: outlines ? undefined : [6, 6] }),
+  stroke: new Stroke({ color: '#6d84a0', width: code === grid ? 3 : 1.5 }),
 })
 function draw() {
   spots.clear()
@@ -79,7 +68,7 @@ async function keptBytes(offset: number, length: number) {
 let map: OLMap | undefined
 let touched = false
 onMounted(async () => {
-  const land = new VectorLayer({ source: new VectorSource({ features: areas() }), style: (f) => areaStyle(f.get('code')) })
+  const land = new VectorLayer({ source: new VectorSource({ features: areas }), style: (f) => areaStyle(f.get('code')) })
   const interactions = defaults({ pinchRotate: false })
   const layers = [land, new VectorLayer({ source: spots, declutter: true })]
   map = new OLMap({ target: target.value, view, interactions, controls: [], layers })
@@ -113,7 +102,7 @@ watch(() => [props.pin, props.here, props.marks], () => {
       <button type="button" class="btn" :aria-label="t('closer')" @click="view.adjustZoom(1)">＋</button>
       <button type="button" class="btn" :aria-label="t('farther')" @click="view.adjustZoom(-1)">－</button>
     </p>
-    <small v-if="credit || !outlines">{{ credit || t('schematic') }}</small>
+    <small v-if="credit">{{ credit }}</small>
   </div>
 </template>
 

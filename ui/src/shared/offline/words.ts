@@ -49,7 +49,6 @@ export const t = dictionary({
   me: { zh: '我', en: 'Me' },
   closer: { zh: '放大', en: 'Zoom in' },
   farther: { zh: '缩小', en: 'Zoom out' },
-  schematic: { zh: '虚线为示意，不是村界', en: 'Dashed lines are not borders' },
   villageOnly: { zh: '没有准确位置，标的是村的中心。', en: 'No exact place is known; this is the village\'s centre.' },
   noPlace: { zh: '不知道在哪里。', en: 'The place is not known.' },
   far: { zh: '直线距离 {n} 公里', en: '{n} km as the crow flies' },
