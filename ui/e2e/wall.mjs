@@ -232,7 +232,8 @@ export default async function ({ url, password, context, test, box }) {
 
   await test('outlines of a GeoJSON file change the map; a wrong file is refused with a sentence', async () => {
     const map = () => wall.locator('.map').getAttribute('data-map')
-    assert((await map()) === 'tiles', 'the map does not begin as tiles')
+    const borderless = async () => ['tiles', 'positions'].includes(await map()) // The emergency may still hold its page.
+    assert(await borderless(), 'the map begins with borders')
     const villages = (await admin('GET', '/organisations')).body.items.filter(
       (o) => o.level === 'village' && o.parent === township && o.lng,
     )
@@ -271,7 +272,7 @@ export default async function ({ url, password, context, test, box }) {
     await wall.locator('.map .tile', { hasText: '无界' }).waitFor() // It has neither outline nor position.
     assert(await wall.locator('.map .area').count() === villages.length + 1, 'a village is missing from the map')
     assert((await admin('DELETE', '/outlines')).status === 204, 'not removed')
-    await until('tiles again', async () => (await map()) === 'tiles')
+    await until('no borders again', borderless)
   })
 
   await test('figures turn grey when the box hangs, and live again when it answers', async () => {

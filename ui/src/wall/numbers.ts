@@ -1,6 +1,5 @@
 // What the panels of numbers say. A number that nobody knows is left out, and so is a zero that visitors would only wonder at.
 import { lang } from '../shared/i18n'
-import { serverNow } from '../shared/live'
 import type { Section, Snapshot } from './feed'
 import { t } from './i18n'
 import { span } from './text'
@@ -30,7 +29,7 @@ export function amount(f?: Figure): Named[] {
   return [{ name: t('wall.mediation.amount'), text: atLeast(f, text), unit }]
 }
 
-export function today(s: Section, places: Snapshot['places'], visitors: boolean): Named[] {
+export function today(s: Section, { places, server_time: now }: Snapshot, visitors: boolean): Named[] {
   if (!s.today.open && !s.trend.some((d) => d.reported || d.closed || d.unknown)) return []
   const known = (day: { unknown?: boolean }, n: number) => (day.unknown ? '—' : String(n))
   const [reported, closed, yesterday] = [known(s.today, s.today.reported), known(s.today, s.today.closed), s.trend[s.trend.length - 2]]
@@ -45,7 +44,7 @@ export function today(s: Section, places: Snapshot['places'], visitors: boolean)
     { ...numbers[1], below: busiest.length === 1 ? [t('wall.figures.most', { name: busiest[0].name, n: most })] : [] },
     {
       name: t('wall.figures.overdue'), text: String(s.today.overdue), bad: s.today.overdue > 0,
-      below: s.overdue.slice(0, 1).map((r) => t('wall.figures.worst', { span: span(serverNow.value - r.due_at) })),
+      below: s.overdue.slice(0, 1).map((r) => t('wall.figures.worst', { span: span(now - r.due_at) })),
     },
   ]
 }

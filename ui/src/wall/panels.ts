@@ -56,7 +56,7 @@ export function panelsOf(data: Snapshot, page: string, onOpen: (code: string) =>
   const scene = [incident?.response, incident?.picture, incident?.turnout, ...cameras.value].filter(Boolean).length
   return {
     map: { is: MapPanel, props: { section, page, onOpen }, fills: when(places.length, 700) },
-    figures: numbers('figures', t('wall.figures.title'), today(section, places, visitors), 140, missing),
+    figures: numbers('figures', t('wall.figures.title'), today(section, data, visitors), 140, missing),
     hours: { is: HoursPanel, fills: when(outlook?.hours.some(Boolean), 200) },
     trend: { is: TrendPanel, props: { section }, fills: when(worked(section.trend.slice(0, -7)), 330) },
     week: { is: WeekPanel, fills: when(worked(outlook?.week), 700) },

@@ -152,7 +152,8 @@ func TestTheNewestModelCaseIsShownWhileItIsIssued(t *testing.T) {
 		b.Take("leader", draft, "issue", matter.Input{})
 		seen = append(seen, shown())
 	}
-	b.Take("mediator", source, "amend", matter.Input{Fields: map[string]any{"restricted": "minor"}, Note: "涉及未成年人"})
+	b.Take("mediator", source, "amend", matter.Input{Fields: map[string]any{"restricted": "minor"}, Note: "涉及未成年人",
+		Inputs: map[string]any{"reason": "supplement"}})
 	if seen = append(seen, shown()); !slices.Equal(seen, []string{"", "先算账", "先算账", "先看现场", "先算账"}) {
 		t.Errorf("after each draft, each approval, and the restriction of the original: %q", seen)
 	}
