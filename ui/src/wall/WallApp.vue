@@ -141,7 +141,7 @@ watch(() => data.screen?.tried, async (tried, before) => {
         head: frame.head,
         narrow: frame.narrow,
         slim: size.width < 1900 * frame.unit,
-        crowded: bands.height > 200 * frame.unit,
+        crowded: size.height - bands.height < 880 * frame.unit,
         alarmed: alarms.length,
         squeezed: squeezed.x * squeezed.y !== 1,
         night,

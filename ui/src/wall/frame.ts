@@ -103,6 +103,7 @@ function open(p: Offer, size: Size): Picture[] {
   const height = size.height - strip
   if (size.width < size.height * 1.2 && size.width >= 2 * column) {
     const deep = Math.max(1, Math.floor(height / 2 / panel))
+    if (lists.includes(main)) return around(p, size, 2 * deep)
     const spare = p.spare.slice(0, Math.max(0, (rest.includes('incident') ? 2 : 4) - rest.length)) // Its tasks need a whole column.
     return chunks([...rest, ...spare], 2 * deep).map((part) => {
       if (!part.length) return { id: p.id, columns: '1fr', rows: '1fr', cells: [centre] }

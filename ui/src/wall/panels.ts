@@ -53,7 +53,7 @@ export function panelsOf(data: Snapshot, page: string, onOpen: (code: string) =>
   const byPlace = places.map((p) => ({ text: p.name, count: section.open[p.code] ?? 0 })).sort((a, b) => b.count - a.count)
   const shifts = data.roster.filter((s) => s.start !== data.duty.start).length
   const emergency = incident ? 250 + 90 * (incident.units.length || incident.steps.length) : 120
-  const scene = [incident?.response, incident?.picture, incident?.turnout, ...cameras.value].filter(Boolean).length
+  const scene = [incident?.people.some((p) => p.n), incident?.picture, incident?.turnout, ...cameras.value].filter(Boolean).length
   return {
     map: { is: MapPanel, props: { section, page, onOpen }, fills: when(places.length, 700) },
     figures: numbers('figures', t('wall.figures.title'), today(section, data, visitors), 140, missing),
@@ -77,7 +77,7 @@ export function panelsOf(data: Snapshot, page: string, onOpen: (code: string) =>
     incident: { is: IncidentPanel, fills: emergency },
     head: { is: IncidentPanel, props: { part: 'head' }, fills: 250 },
     tasks: { is: IncidentPanel, props: { part: 'tasks' }, fills: emergency },
-    scene: { is: ScenePanel, fills: when(scene, 100 + 280 * scene) },
+    scene: { is: ScenePanel, fills: when(scene || incident?.response, 150 + 280 * scene) },
     profile: numbers('profile', t('wall.profile.title'), profile(outlook?.profile), 90),
     year: numbers('year', t('wall.year.title'), [
       ...matters(t('wall.year.reported'), figure('reported')), ...matters(t('wall.year.closed'), figure('closed')),

@@ -153,7 +153,7 @@ func TestTheNewestModelCaseIsShownWhileItIsIssued(t *testing.T) {
 		seen = append(seen, shown())
 	}
 	b.Take("mediator", source, "amend", matter.Input{Fields: map[string]any{"restricted": "minor"}, Note: "涉及未成年人",
-		Inputs: map[string]any{"reason": "supplement"}})
+		Inputs: map[string]any{"reason": "typo"}})
 	if seen = append(seen, shown()); !slices.Equal(seen, []string{"", "先算账", "先算账", "先看现场", "先算账"}) {
 		t.Errorf("after each draft, each approval, and the restriction of the original: %q", seen)
 	}
