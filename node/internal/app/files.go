@@ -24,6 +24,10 @@ type filesFromFiles interface {
 	Download(c policy.Caller, id envelope.RecordID, hash envelope.Hash, original bool) (files.Download, error)
 	// Open decrypts a file without a check of rights.
 	Open(p *policy.Policy, r *domain.Record, file domain.File) (io.ReadCloser, error)
+	// Preview returns an attached picture small enough for a page, with the check of rights and the audit entry.
+	Preview(ctx context.Context, c policy.Caller, id envelope.RecordID, hash envelope.Hash) ([]byte, error)
+	// Small returns an attached picture in a small size, without a check of rights.
+	Small(ctx context.Context, p *policy.Policy, r *domain.Record, file domain.File, edge files.Edge) ([]byte, error)
 	// Has reports whether a file is stored at this box.
 	Has(file domain.File) bool
 	// Name returns the name under which a file was uploaded.

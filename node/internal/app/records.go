@@ -67,6 +67,8 @@ type recordsFromLookup interface {
 	Count(prefix ...string) (int64, error)
 	// CountOverdue counts a tenant's open records of one type whose deadline has passed.
 	CountOverdue(tenant, kind string, now int64) (int64, error)
+	// ListsAreCurrent is false after an upgrade, until every record stands in the indexes of this release.
+	ListsAreCurrent() bool
 	// Reindex derives the index entries of some records again. With announce, they also enter the change feed.
 	Reindex(ids []envelope.RecordID, announce bool) error
 }

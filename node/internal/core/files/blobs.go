@@ -107,6 +107,8 @@ func (b *Files) Discard(file envelope.Hash) error {
 		Removed(b.TextPath(file)),
 		Removed(b.TextPath(file)+readingExt),
 		Removed(b.TextPath(file)+partialExt),
+		Removed(b.TextPath(file)+PageEdge.ending()),
+		Removed(b.TextPath(file)+WallEdge.ending()),
 		b.Ledger.KV.Delete(bucketCopies, file[:]),
 	)
 }

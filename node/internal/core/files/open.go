@@ -202,11 +202,14 @@ func (b *Files) opened(
 	if err != nil {
 		return nil, err
 	}
-	if err := b.Ledger.AuditCaller(c, audit.Entry{Action: action, ObjectKind: a.def.ID, Object: a.record.ID.String(),
-		Result: "ok"}); err != nil {
+	if err := b.noteOpened(c, a, action); err != nil {
 		return nil, errors.Join(err, body.Close())
 	}
 	return body, nil
+}
+
+func (b *Files) noteOpened(c policy.Caller, a AttachedFile, action string) error {
+	return b.Ledger.AuditCaller(c, audit.Entry{Action: action, ObjectKind: a.def.ID, Object: a.record.ID.String(), Result: "ok"})
 }
 
 // Open decrypts an attachment; whoever it is for is the caller's matter.

@@ -529,6 +529,7 @@ func (b *Ledger) index(seq uint64) envelope.Index {
 
 // Record returns the newest committed state of a record, with the protection that it inherits from its complaint.
 func (b *Ledger) Record(id envelope.RecordID) (*domain.Record, error) {
+	b.Flow.Reads.Add(1)
 	r, err := b.bareRecord(id)
 	if err != nil {
 		return nil, err

@@ -88,10 +88,10 @@ func CameUp(r *domain.Record) int64 {
 
 // OwnLists stands for what Derive gives without any ability: due times, queues and counters.
 // Code that has a stored record feed them otherwise raises the version.
-var OwnLists = Lists{Part: "ledger", Version: 6}
+var OwnLists = Lists{Part: "ledger", Version: 7}
 
 // An open matter feeds about so many index keys and counters.
-const usualKeys, usualCounters = 12, 8
+const usualKeys, usualCounters = 14, 8
 
 // Derive gives what lists and counters a record feeds. They are stored, so they depend on nothing that the record inherits.
 func (b *Ledger) Derive(r *domain.Record) (store.Derived, error) {
@@ -213,6 +213,9 @@ func (d *Deriver) lists() {
 	d.Key(records.KeyOf("k", kind), d.made)
 	d.Key(records.KeyOf("c", r.Custodian, kind), math.MaxInt64-r.ChangedAt)
 	d.Key(records.KeyOf("s", r.Custodian, kind, r.State), math.MaxInt64-r.ChangedAt)
+	if closed := records.ClosedAt(d.Def, r); closed > 0 {
+		d.Key(records.KeyOf("ce", r.Custodian, kind), math.MaxInt64-closed)
+	}
 	if said := records.Wishes(d.Def, r); len(said) > 0 {
 		d.Key(records.KeyOf("e", r.Custodian), said[0].At)
 	}

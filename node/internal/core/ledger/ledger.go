@@ -79,7 +79,8 @@ type Flow struct {
 	Overlay  *overlay
 	Carrier  *carrier
 	Hub      *hub
-	Deriving sync.Mutex // what records derive from changes for many at once
+	Deriving sync.Mutex    // what records derive from changes for many at once
+	Reads    atomic.Uint64 // Calls of Record, by which tests measure the work of a page.
 }
 
 // County is what the box knows of the county's order, and its way there.

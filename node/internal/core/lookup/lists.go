@@ -38,6 +38,9 @@ func (b *Lookup) staleParts(held map[string]int) []ledger.Lists {
 	return slices.DeleteFunc(b.parts(), func(l ledger.Lists) bool { return max(held[l.Part], 1) == l.Version })
 }
 
+// ListsAreCurrent reports whether every record stands in the indexes of this release. Until then a new index is incomplete.
+func (b *Lookup) ListsAreCurrent() bool { return b.current.Load() }
+
 // beginLists notes the versions of the lists before the first record is derived: today's in a new store, and
 // mixedVersion for those that are stale.
 func (b *Lookup) beginLists() error {
@@ -46,12 +49,14 @@ func (b *Lookup) beginLists() error {
 		return err
 	}
 	if digest == nil {
+		b.current.Store(true)
 		return b.Ledger.Store.HoldLists(b.versions())
 	}
 	held, err := b.Ledger.Store.Lists()
 	if err != nil || held == nil {
 		return err
 	}
+	b.current.Store(len(b.staleParts(held)) == 0)
 	mixed := maps.Clone(held)
 	for _, l := range b.staleParts(held) {
 		mixed[l.Part] = mixedVersion
@@ -75,6 +80,7 @@ func (b *Lookup) RebuildStaleLists(ctx context.Context) error {
 		return err
 	}
 	stale := b.staleParts(held)
+	b.current.Store(len(stale) == 0)
 	if held != nil && len(stale) == 0 {
 		return nil
 	}
@@ -82,6 +88,7 @@ func (b *Lookup) RebuildStaleLists(ctx context.Context) error {
 		if err := b.renew(ctx, stale); err != nil {
 			return err
 		}
+		b.current.Store(true)
 	}
 	return b.Ledger.Store.HoldLists(b.versions())
 }

@@ -17,7 +17,8 @@ type Lookup struct {
 	topics         topicReadings
 	namings        namings
 	accountChanges atomic.Uint64
-	renewing       sync.Mutex // held by RebuildStaleLists, so that a second call waits for the result of the first
+	current        atomic.Bool // see ListsAreCurrent
+	renewing       sync.Mutex  // held by RebuildStaleLists, so that a second call waits for the result of the first
 }
 
 // New registers the job that rebuilds outdated indexes.

@@ -17,6 +17,7 @@ import (
 //
 //	k  kind                    by creation          everything of a kind; ko what is open
 //	c  custodian kind          by change, newest    what the centre has
+//	ce custodian kind          by closing, newest   what has ended, unless it was imported so
 //	o  custodian kind          by due time          open matters
 //	h  holder                  by due time          whose turn it is
 //	a  account                 by due time          assigned to a person

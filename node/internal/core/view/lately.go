@@ -1,6 +1,7 @@
 package view
 
 import (
+	"math"
 	"slices"
 
 	"github.com/fengqiao/fengqiao/node/domain"
@@ -19,10 +20,10 @@ const (
 // Recent finds what came to the caller in the last hour, beside what is shown.
 func (b *Views) Recent(c policy.Caller, shown []lookup.Found) (out []lookup.Found, err error) {
 	v := b.For(c)
-	rows := b.narrowest(c, Query{Closed: v.Now - LatelySince})
+	rows := b.narrowest(c, Query{})
 	for range latelyLooked {
 		hit, ok, err := rows.Next()
-		if err != nil || !ok || rows.Over != nil && rows.Over(ledger.DueOfKey(hit.Key)) {
+		if err != nil || !ok || math.MaxInt64-ledger.DueOfKey(hit.Key) < v.Now-LatelySince {
 			return out, err
 		}
 		f, ok, err := b.Find(c, Query{Open: true}, hit.ID)

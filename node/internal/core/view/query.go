@@ -166,7 +166,7 @@ func (b *Views) narrowest(c policy.Caller, q Query) *lookup.Sweep {
 		l.Over = func(due int64) bool { return due >= q.Due }
 	case q.Village != "":
 		l = b.Lookup.MergeIndexes(true, lists("v", []string{q.Village})...)
-		l.Over = func(made int64) bool { return made < q.From }
+		q.keepToPeriod(l)
 	case q.State != "":
 		l = b.Lookup.MergeIndexes(false, lists("s", tenants, q.State)...)
 	case q.Queue == "incoming", q.From > 0 || q.To > 0:
@@ -175,14 +175,25 @@ func (b *Views) narrowest(c policy.Caller, q Query) *lookup.Sweep {
 			all = append(all, records.KeyOf(q.whole("k"), kind))
 		}
 		l = b.Lookup.MergeIndexes(true, all...)
-		l.Over = func(made int64) bool { return made < q.From }
+		q.keepToPeriod(l)
 	case q.stillOpen():
 		l = b.Lookup.MergeIndexes(false, lists("o", tenants)...)
 	default:
-		l = b.Lookup.MergeIndexes(false, lists("c", tenants)...)
+		list := "c" // What has ended since a time has also changed since then.
+		if q.Closed > 0 && b.Lookup.ListsAreCurrent() {
+			list = "ce"
+		}
+		l = b.Lookup.MergeIndexes(false, lists(list, tenants)...)
 		l.Over = func(changed int64) bool { return math.MaxInt64-changed < q.Closed }
 	}
 	return l
+}
+
+// keepToPeriod limits a sweep by creation, the newest first, to the period that the query asks about.
+func (q Query) keepToPeriod(l *lookup.Sweep) {
+	if l.Over = func(made int64) bool { return made < q.From }; q.To > 0 {
+		l.Seek(records.At(nil, q.To, envelope.RecordID{}))
+	}
 }
 
 // asked are the tenants whose matters a query asks for; none for any.

@@ -5,6 +5,7 @@ package duty
 import (
 	"github.com/fengqiao/fengqiao/node/api"
 	"github.com/fengqiao/fengqiao/node/internal/app"
+	"github.com/fengqiao/fengqiao/node/internal/core/ledger"
 	"github.com/fengqiao/fengqiao/node/internal/core/policy"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
 	"github.com/fengqiao/fengqiao/node/internal/model/incident"
@@ -47,6 +48,7 @@ func (b *Duty) register(reg *app.Registry) {
 	reg.RecordSection(countHanded)
 	reg.RecordSection(offerClosing)
 	reg.StepHook(app.StepHook{Take: b.closeToo, Rewrite: leaveOpen})
+	reg.Index(ledger.Lists{Part: "duty", Version: 2, Of: indexActivity})
 	b.joinInbox(reg)
 	reg.Routes(b.routes()...)
 }

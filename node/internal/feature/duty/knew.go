@@ -3,12 +3,12 @@ package duty
 import (
 	"cmp"
 	"context"
+	"math"
 	"slices"
 
 	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/node/api"
 	"github.com/fengqiao/fengqiao/node/domain"
-	"github.com/fengqiao/fengqiao/node/internal/core/ledger"
 	"github.com/fengqiao/fengqiao/node/internal/core/lookup"
 	"github.com/fengqiao/fengqiao/node/internal/core/policy"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
@@ -29,26 +29,19 @@ func (b *Duty) Knew(ctx context.Context, c policy.Caller, at int64) (api.Knew, e
 	if err != nil {
 		return out, err
 	}
-	ran, err := b.app.Records.QueryAll(ctx, c, view.Query{Kinds: v.view.Policy.MatterKinds(), Open: true},
-		func(f lookup.Found) bool { return ranAt(f, at) })
-	if err != nil {
-		return out, err
-	}
+	var ran []lookup.Found
 	began := at
-	err = b.changedSince(ctx, c, v.view.Policy.MatterKinds(), at, func(f lookup.Found) error {
-		if !records.IsOpen(f.Def, f.Record) && ranAt(f, at) {
-			ran = append(ran, f)
+	err = v.eachListed(ctx, graveIndex, v.view.Policy.MatterKinds(), at, math.MaxInt64, func(f lookup.Found) error {
+		if ranAt(f, at) {
+			ran, began = append(ran, f), min(began, f.Record.CreatedAt)
 		}
 		return nil
 	})
 	if err != nil {
 		return out, err
 	}
-	for _, f := range ran {
-		began = min(began, f.Record.CreatedAt)
-	}
 	rings := map[string][]*domain.Record{}
-	err = b.changedSince(ctx, c, []string{records.KindAlarm}, began, func(f lookup.Found) error {
+	err = v.eachListed(ctx, activeIndex, []string{records.KindAlarm}, began, endOfDay(at), func(f lookup.Found) error {
 		source := f.Record.Text("source")
 		rings[source] = append(rings[source], f.Record)
 		return nil
@@ -70,33 +63,7 @@ func (b *Duty) Knew(ctx context.Context, c policy.Caller, at int64) (api.Knew, e
 // ranAt reports whether an emergency or a response was open at a time.
 func ranAt(f lookup.Found, at int64) bool {
 	r := f.Record
-	if r.Import != "" || r.CreatedAt > at || f.Def.ID != records.KindIncident && !records.IsEmergency(r) {
-		return false
-	}
-	ended := records.ClosedAt(f.Def, r)
-	return ended == 0 || ended > at
-}
-
-// changedSince visits what the reader may know of and what changed since a time,
-// the newest change first.
-func (b *Duty) changedSince(ctx context.Context, c policy.Caller, kinds []string, since int64, visit func(lookup.Found) error) error {
-	for q := (view.Query{Kinds: kinds, Limit: ledger.MaxPage}); ; {
-		page, err := b.app.Records.Query(ctx, c, q)
-		if err != nil {
-			return err
-		}
-		for _, f := range page.Items {
-			if f.Record.ChangedAt < since {
-				return nil
-			}
-			if err := visit(f); err != nil {
-				return err
-			}
-		}
-		if q.Cursor = page.Next; q.Cursor == "" {
-			return nil
-		}
-	}
+	return r.Import == "" && isGrave(r) && r.CreatedAt <= at && at < endOf(f.Def, r)
 }
 
 func (v *viewer) knownMatter(f lookup.Found, at int64, opened []view.Opening, rings []*domain.Record) (api.KnownMatter, error) {

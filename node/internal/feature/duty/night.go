@@ -68,7 +68,7 @@ func (v *viewer) period(from, to int64) (int64, int64) {
 
 func (b *Duty) timeline(ctx context.Context, v *viewer, from, to int64) (api.Timeline, error) {
 	out := api.Timeline{From: from, To: to, Items: []api.Moment{}}
-	kinds := append(v.view.Policy.MatterKinds(), records.KindDutyLog, records.KindAlarm, records.KindShift)
+	kinds := append(v.view.Policy.MatterKinds(), besideMatters...)
 	told := map[string]bool{}
 	tell := func(f lookup.Found) error {
 		told[f.Record.ID.String()] = true
@@ -76,7 +76,7 @@ func (b *Duty) timeline(ctx context.Context, v *viewer, from, to int64) (api.Tim
 		out.Items = append(out.Items, moments...)
 		return err
 	}
-	if err := b.changedSince(ctx, v.view.Caller, kinds, from, tell); err != nil {
+	if err := v.eachListed(ctx, activeIndex, kinds, from, endOfDay(to), tell); err != nil {
 		return out, err
 	}
 	if err := v.onlyOpened(told, tell); err != nil {
@@ -123,8 +123,7 @@ func (v *viewer) moment(f lookup.Found, e domain.Entry) (api.Moment, error) {
 		By:         said.Actor.Name,
 		Office:     said.Actor.OrganisationName,
 		Text:       records.NoteText(said),
-		Grave: records.IsEmergency(f.Record) || f.Def.ID == records.KindIncident ||
-			f.Def.ID == records.KindAlarm && f.Record.Int("level") == 1,
+		Grave:      isGrave(f.Record) || f.Def.ID == records.KindAlarm && f.Record.Int("level") == 1,
 	}
 	if said.For != "" {
 		m.Title += v.view.Say("（代"+said.For+"记录）", " (recorded for "+said.For+")")

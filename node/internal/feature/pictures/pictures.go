@@ -8,10 +8,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/app"
 	"github.com/fengqiao/fengqiao/node/internal/core/route"
 	"github.com/fengqiao/fengqiao/node/internal/lib/errs"
-	"github.com/fengqiao/fengqiao/node/internal/lib/thumbnail"
 )
-
-const edge = 400 // px of the longer side
 
 // New registers the feature.
 func New(a *app.App, reg *app.Registry) {
@@ -22,10 +19,7 @@ func New(a *app.App, reg *app.Registry) {
 			if err != nil || len(hash) != len(envelope.Hash{}) {
 				return out, errs.ErrNotFound
 			}
-			f, err := a.Files.Download(c.Caller, id, envelope.Hash(hash), false)
-			if err == nil {
-				out.Body, err = thumbnail.Of(c.Context, f.Body, edge)
-			}
+			out.Body, err = a.Files.Preview(c.Context, c.Caller, id, envelope.Hash(hash))
 			return out, err
 		})))
 }

@@ -7,12 +7,17 @@ import (
 	"image"
 	"image/jpeg"
 	"image/png"
+	"os"
+	"path/filepath"
 	"slices"
 	"testing"
 
+	"github.com/fengqiao/fengqiao/node/internal/core/files"
+	"github.com/fengqiao/fengqiao/node/internal/core/matter"
 	"github.com/fengqiao/fengqiao/node/internal/core/route"
 	"github.com/fengqiao/fengqiao/node/internal/lib/errs"
 	"github.com/fengqiao/fengqiao/node/internal/testkit/apptest"
+	"github.com/fengqiao/fengqiao/node/internal/testkit/fixture"
 	"github.com/fengqiao/fengqiao/node/service"
 )
 
@@ -52,5 +57,42 @@ func TestSmallPicturesAreUprightAndOnlyForReaders(t *testing.T) {
 		if err := b.Try("mediator", "getSmallPicture", query, nil, nil); !errors.Is(err, errs.ErrNotFound) {
 			t.Errorf("%s for somebody who cannot read the matter: %v", name, err)
 		}
+	}
+}
+
+func TestASmallPictureIsMadeOnceKeptEncryptedAndErasedWithItsFile(t *testing.T) {
+	t.Parallel()
+	b := apptest.New(t)
+	var picture bytes.Buffer
+	fixture.Must(t, jpeg.Encode(&picture, image.NewGray(image.Rect(0, 0, 1600, 800)), nil))
+	r := b.NewEvent("duty", "照片")
+	r, err := b.Attach(t.Context(), b.People["duty"], r.ID, service.Upload{Name: "a.jpg", Body: &picture})
+	fixture.Must(t, err)
+	file := r.Files[0]
+	query := fmt.Sprintf("id=%s&hash=%x", r.ID, file.Hash[:])
+	first := apptest.Call[route.File](b, "duty", "getSmallPicture", query, nil).Body
+	_, err = b.Files.Small(t.Context(), b.Ledger.Policy.Load(), r, file, files.WallEdge)
+	fixture.Must(t, err)
+
+	kept, err := filepath.Glob(b.Files.TextPath(file.Hash) + ".small*")
+	if err != nil || len(kept) != 2 {
+		t.Fatalf("kept are %v: %v", kept, err)
+	}
+	for _, path := range kept {
+		if stored, err := os.ReadFile(path); err != nil || bytes.Contains(stored, first[:20]) {
+			t.Errorf("%s is readable without the key: %v", path, err)
+		}
+	}
+	fixture.Must(t, os.WriteFile(kept[0], []byte("damaged"), 0o600))
+	apptest.Call[route.File](b, "duty", "getSmallPicture", query, nil)
+	fixture.Must(t, os.Remove(b.Files.BlobPath(file.Hash))) // Now it cannot be made again.
+	if again := apptest.Call[route.File](b, "duty", "getSmallPicture", query, nil).Body; !bytes.Equal(again, first) {
+		t.Error("the kept picture differs")
+	}
+
+	b.EraseNow(b.Take("duty", r, "reject", matter.Input{Inputs: map[string]any{"reason": "duplicate"}, Note: "重复"}))
+	b.RunUntilIdle()
+	if left, err := filepath.Glob(b.Files.TextPath(file.Hash) + "*"); err != nil || len(left) > 0 {
+		t.Errorf("after the erasure, %v are left: %v", left, err)
 	}
 }

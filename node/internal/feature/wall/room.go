@@ -9,19 +9,17 @@ import (
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/app"
 	"github.com/fengqiao/fengqiao/node/internal/core/audit"
+	"github.com/fengqiao/fengqiao/node/internal/core/files"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
 	"github.com/fengqiao/fengqiao/node/internal/core/released"
 	"github.com/fengqiao/fengqiao/node/internal/core/route"
 	"github.com/fengqiao/fengqiao/node/internal/lib/errs"
 	"github.com/fengqiao/fengqiao/node/internal/lib/screen"
-	"github.com/fengqiao/fengqiao/node/internal/lib/thumbnail"
 )
 
 // The command room's own wall shows what everybody there knows or has to: who is on duty, and
 // what an emergency is. Nothing of a restricted matter, and no number of a citizen. Title, address
 // and picture need the desk's word, see scene.go.
-
-const pictureEdge = 900 // px
 
 // inRoom: a display is where the administrator said, until it shows the layout for visitors. A
 // browser is while somebody of the desk is at it.
@@ -143,9 +141,6 @@ func (b *Wall) picture(c *route.Call, _ route.None) (out route.File, err error) 
 	if err != nil {
 		return out, err
 	}
-	file, err := b.app.Files.Open(v.view.Policy, r, f)
-	if err == nil {
-		out.Body, err = thumbnail.Of(c.Context, file, pictureEdge)
-	}
+	out.Body, err = b.app.Files.Small(c.Context, v.view.Policy, r, f, files.WallEdge)
 	return out, err
 }

@@ -122,6 +122,13 @@ func Open(t testing.TB, dir string, now time.Time, people fixture.People) *Box {
 // Start opens the box again after Stop, and runs every job once, as a start does.
 func (b *Box) Start() {
 	b.T.Helper()
+	b.Reopen()
+	b.RunUntilIdle()
+}
+
+// Reopen is Start before any job has run.
+func (b *Box) Reopen() {
+	b.T.Helper()
 	box, err := service.Open(service.Options{Dir: b.Dir, Clock: b.Time, Marks: &fixture.SmallDisk,
 		ManualJobs: true, Fatal: func(err error) { b.T.Error(err) }})
 	if err != nil {
@@ -130,7 +137,6 @@ func (b *Box) Start() {
 	b.Box = whole.Of(box)
 	b.Staff.Box = b.Box
 	b.running, b.stop = context.WithCancel(context.Background())
-	b.RunUntilIdle()
 }
 
 // Stop closes the box if it is open.
@@ -188,6 +194,29 @@ func Call[Out any](b *Box, who, operation, query string, in any) (out Out) {
 		b.T.Fatalf("%s %s as %s: %v", operation, query, who, err)
 	}
 	return out
+}
+
+// ExpectSameReads fails the test if a route reads more records after grow than before. The routes are given by their ids, with a query.
+func (b *Box) ExpectSameReads(who string, routes map[string]string, grow func()) {
+	b.T.Helper()
+	reads := func() map[string]uint64 {
+		fixture.Must(b.T, b.Ledger.Sync(b.running))
+		counts := map[string]uint64{}
+		for operation, query := range routes {
+			fixture.Must(b.T, b.Try(who, operation, query, nil, nil)) // The first call may fill a cache.
+			before := b.Ledger.Flow.Reads.Load()
+			fixture.Must(b.T, b.Try(who, operation, query, nil, nil))
+			counts[operation] = b.Ledger.Flow.Reads.Load() - before
+		}
+		return counts
+	}
+	before := reads()
+	grow()
+	for operation, after := range reads() {
+		if after > before[operation] {
+			b.T.Errorf("%s read %d records, and now reads %d", operation, before[operation], after)
+		}
+	}
 }
 
 // Route returns the route with an operation id, for a test that builds the call itself.
