@@ -1,29 +1,32 @@
 package domain
 
-import "unicode"
+import (
+	"slices"
+	"unicode"
+)
 
 // Resemblance compares two texts by their runs of three characters
 // (Jaccard), from 0 to 100. Signs and blanks do not count.
-func Resemblance(a, b string) int64 {
-	ga, gb := grams(a), grams(b)
-	common, all := 0, len(gb)
-	for g := range ga {
-		if gb[g] {
-			common++
-		} else {
-			all++
+func Resemblance(a, b string) int64 { return ResemblanceTo(a)(b) }
+
+// ResemblanceTo is Resemblance for comparing one text with many.
+func ResemblanceTo(a string) func(b string) int64 {
+	ga := grams(a)
+	return func(b string) int64 {
+		gb, common := grams(b), 0
+		for _, g := range gb {
+			if _, found := slices.BinarySearch(ga, g); found {
+				common++
+			}
 		}
+		return int64(common * 100 / max(len(ga)+len(gb)-common, 1))
 	}
-	if all == 0 {
-		return 0
-	}
-	return int64(common * 100 / all)
 }
 
-// grams of a text of fewer than three characters are the text itself.
-func grams(s string) map[uint64]bool {
+// grams returns the distinct runs, sorted. A text of fewer than three characters is its own run.
+func grams(s string) []uint64 {
 	const runeBits = 21
-	out := make(map[uint64]bool, len(s)/3)
+	out := make([]uint64, 0, len(s)/3)
 	var g uint64 // the last three characters
 	n := 0
 	for _, r := range s {
@@ -32,11 +35,12 @@ func grams(s string) map[uint64]bool {
 		}
 		g = (g<<runeBits | uint64(unicode.ToLower(r))) & (1<<(3*runeBits) - 1)
 		if n++; n >= 3 {
-			out[g] = true
+			out = append(out, g)
 		}
 	}
 	if n > 0 && n < 3 {
-		out[g] = true
+		out = append(out, g)
 	}
-	return out
+	slices.Sort(out)
+	return slices.Compact(out)
 }

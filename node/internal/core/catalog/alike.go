@@ -32,12 +32,13 @@ type everyday struct {
 	Usual    string     `yaml:"usual"`
 	Plain    string     `yaml:"plain"`
 
-	words   map[string]*meaning
-	longest map[rune]int // characters of a word, by its first
-	common  map[rune]bool
-	groups  map[int][]int // of Together, by line of Troubles
-	counted *regexp.Regexp
-	besides *regexp.Regexp
+	words     map[string]*meaning
+	longest   map[rune]int // characters of a word, by its first
+	common    map[rune]bool
+	groups    map[int][]int // of Together, by line of Troubles
+	counted   *regexp.Regexp
+	besides   *regexp.Regexp
+	inBesides prefilter
 }
 
 // meaning has the lines in which a word stands, by what they are lines of.
@@ -86,7 +87,9 @@ var everydayWords = sync.OnceValues(func() (*everyday, error) {
 	counted := `([0-9]+|[一二三四五六七八九十]+)(` + strings.Join(e.Counted, "|") + `)`
 	e.counted = regexp.MustCompile(counted)
 	e.besides = regexp.MustCompile(strings.NewReplacer("#", "(?:"+counted+")", "@", "["+e.Surnames+"]").Replace(strings.Join(e.Besides, "|")))
-	return e, nil
+	var err error
+	e.inBesides, err = prefilterOf(e.besides)
+	return e, err
 })
 
 func (e *everyday) word(word string) *meaning {
@@ -138,7 +141,9 @@ func Tell(text string) (Telling, error) {
 	for of := range t.said {
 		t.said[of] = map[int]string{}
 	}
-	text = e.besides.ReplaceAllString(text, "，")
+	if e.inBesides.mayMatch(text) {
+		text = e.besides.ReplaceAllString(text, "，")
+	}
 	for _, m := range e.counted.FindAllStringSubmatch(text, -1) {
 		t.counts[m[2]] = append(t.counts[m[2]], m[1])
 	}

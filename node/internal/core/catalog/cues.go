@@ -26,7 +26,7 @@ type Cue struct {
 	Request bool `yaml:"request"`
 
 	words, near, but *regexp.Regexp // nil where the cue has none
-	inWords, inNear  literals
+	inWords, inNear  prefilter
 }
 
 var cues = sync.OnceValues(func() ([]Cue, error) {
@@ -56,10 +56,10 @@ func (c *Cue) compile() (err error) {
 	if c.near, err = one(c.Near); err != nil {
 		return err
 	}
-	if c.inWords, err = literalsOf(c.words); err != nil {
+	if c.inWords, err = prefilterOf(c.words); err != nil {
 		return err
 	}
-	if c.inNear, err = literalsOf(c.near); err != nil {
+	if c.inNear, err = prefilterOf(c.near); err != nil {
 		return err
 	}
 	c.but, err = one(c.But)

@@ -5,13 +5,17 @@ import (
 	"regexp/syntax"
 	"slices"
 	"strings"
+	"unicode/utf8"
 )
 
 // literals are texts of which every match of an expression contains one. Looking for them is far
 // quicker than trying a long alternation at every character. Nil rules nothing out.
 type literals []string
 
-func literalsOf(expression *regexp.Regexp) (literals, error) {
+// prefilter holds literals by their first character, so that one pass over a text looks for all of them.
+type prefilter map[rune]literals
+
+func prefilterOf(expression *regexp.Regexp) (prefilter, error) {
 	if expression == nil {
 		return nil, nil
 	}
@@ -19,7 +23,12 @@ func literalsOf(expression *regexp.Regexp) (literals, error) {
 	if err != nil {
 		return nil, err
 	}
-	return slices.Compact(slices.Sorted(slices.Values(required(parsed, "")))), nil
+	filter := prefilter{}
+	for _, literal := range slices.Compact(slices.Sorted(slices.Values(required(parsed, "")))) {
+		first, _ := utf8.DecodeRuneInString(literal)
+		filter[first] = append(filter[first], literal)
+	}
+	return filter, nil
 }
 
 // required returns the literals of an expression. before is the literal that every match directly follows.
@@ -70,6 +79,13 @@ func (l literals) shortest() int {
 }
 
 // mayMatch is false only for a text in which the expression has no match.
-func (l literals) mayMatch(text string) bool {
-	return l == nil || slices.ContainsFunc(l, func(literal string) bool { return strings.Contains(text, literal) })
+func (f prefilter) mayMatch(text string) bool {
+	for i, r := range text {
+		for _, literal := range f[r] {
+			if strings.HasPrefix(text[i:], literal) {
+				return true
+			}
+		}
+	}
+	return len(f) == 0
 }

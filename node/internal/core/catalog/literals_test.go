@@ -1,7 +1,9 @@
 package catalog
 
 import (
+	"maps"
 	"regexp"
+	"slices"
 	"strings"
 	"testing"
 )
@@ -15,9 +17,10 @@ func TestLiteralsOfAnExpression(t *testing.T) {
 		"(打)?":              "",
 		"(?i)abc":           "",
 	} {
-		got, err := literalsOf(regexp.MustCompile(expression))
-		if err != nil || strings.Join(got, " ") != want || got.mayMatch("路灯不亮") != (want == "") {
-			t.Errorf("%s needs %q, %v", expression, got, err)
+		got, err := prefilterOf(regexp.MustCompile(expression))
+		all := slices.Sorted(slices.Values(slices.Concat(slices.Collect(maps.Values(got))...)))
+		if err != nil || strings.Join(all, " ") != want || got.mayMatch("路灯不亮") != (want == "") {
+			t.Errorf("%s needs %q, %v", expression, all, err)
 		}
 	}
 }

@@ -15,6 +15,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/core/audit"
 	"github.com/fengqiao/fengqiao/node/internal/core/catalog"
+	"github.com/fengqiao/fengqiao/node/internal/core/complaint"
 	"github.com/fengqiao/fengqiao/node/internal/core/diskspace"
 	"github.com/fengqiao/fengqiao/node/internal/core/localdb"
 	"github.com/fengqiao/fengqiao/node/internal/core/policy"
@@ -530,9 +531,21 @@ func (b *Ledger) index(seq uint64) envelope.Index {
 // Record returns the newest committed state of a record, with the protection that it inherits from its complaint.
 func (b *Ledger) Record(id envelope.RecordID) (*domain.Record, error) {
 	b.Flow.Reads.Add(1)
-	r, err := b.bareRecord(id)
-	if err != nil {
+	if r, ok := b.Flow.Overlay.record(id); ok {
+		return b.Protect(r)
+	}
+	r, alone, err := b.Store.FlaggedRecord(id)
+	switch {
+	case err != nil:
 		return nil, err
+	case r == nil:
+		return nil, errs.ErrNotFound
+	case alone == nil || b.County.Undecided.Has(id):
+	case alone.Load():
+		return r, nil
+	case complaint.Alone(b.Policy.Load(), r): // Most records are, and a list then need not go through their histories again.
+		alone.Store(true)
+		return r, nil
 	}
 	return b.Protect(r)
 }

@@ -105,11 +105,7 @@ func (b complaintReader) Sources(id envelope.RecordID) (ids []envelope.RecordID,
 // Conflicts returns the steps of people on a record that lost against another box's step. It includes pending steps that have
 // lost their effect and have no verdict yet. That happens when the county returns an offer while the township works on.
 func (b *Ledger) Conflicts(r *domain.Record) (steps []domain.LateStep, err error) {
-	returned := false
-	for i := range r.Steps {
-		returned = returned || r.Steps[i].Effect == domain.ReturnOffer
-	}
-	if r.Erased || !returned && !b.County.Undecided.Has(r.ID) {
+	if r.Erased || !complaint.Returned(r) && !b.County.Undecided.Has(r.ID) {
 		return nil, nil
 	}
 	s, err := b.PendingOn(r.ID)

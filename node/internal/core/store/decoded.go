@@ -40,6 +40,7 @@ type decoded struct {
 	record *domain.Record
 	size   int
 	read   time.Time
+	flag   atomic.Bool // see FlaggedRecord
 }
 
 // recordQueue holds records in the order of their last use, and knows their total size.
@@ -67,7 +68,7 @@ func newDecodedRecords() *decodedRecords {
 		lastCommit: time.Now()}
 }
 
-func (d *decodedRecords) get(id envelope.RecordID) (*domain.Record, bool) {
+func (d *decodedRecords) get(id envelope.RecordID) (*decoded, bool) {
 	d.mu.Lock()
 	defer d.mu.Unlock()
 	e, ok := d.reread.Get(id)
@@ -77,7 +78,7 @@ func (d *decodedRecords) get(id envelope.RecordID) (*domain.Record, bool) {
 		}
 	}
 	e.read = d.lastCommit
-	return e.record, true
+	return e, true
 }
 
 // add keeps a record unless there was a commit since the count that was taken before reading it.
@@ -91,7 +92,7 @@ func (d *decodedRecords) add(r *domain.Record, size int, commits uint64) {
 	if d.dropped.Remove(r.ID) {
 		q, limit = d.reread, rereadBytes
 	}
-	q.Add(r.ID, &decoded{r, size, d.lastCommit})
+	q.Add(r.ID, &decoded{record: r, size: size, read: d.lastCommit})
 	for q.size += size; q.size > limit; {
 		id, _, _ := q.RemoveOldest()
 		d.dropped.Add(id, struct{}{})

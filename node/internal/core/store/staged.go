@@ -173,26 +173,32 @@ func (s *Store) merged(f func(tx *bbolt.Tx, staged []*layer) error) error {
 
 // Record reads a record.
 func (s *Store) Record(id envelope.RecordID) (r *domain.Record, found bool, err error) {
+	r, _, err = s.FlaggedRecord(id)
+	return r, r != nil || err != nil, err
+}
+
+// FlaggedRecord reads a record, or nil if there is none. A cached record comes with a flag that the caller may set,
+// and that lasts as long as this state of the record stays in the cache.
+func (s *Store) FlaggedRecord(id envelope.RecordID) (r *domain.Record, flag *atomic.Bool, err error) {
 	// A commit fills the file, then the recent records, and then removes its layers. Looking the other way round misses nothing.
 	if row, ok := newest(*s.layers.Load(), id); ok {
-		return row.Record, true, nil
+		return row.Record, nil, nil
 	}
 	if r, ok := s.recent.get(id); ok {
-		return r, true, nil
+		return r, nil, nil
 	}
-	if r, ok := s.decoded.get(id); ok {
-		return r, true, nil
+	if e, ok := s.decoded.get(id); ok {
+		return e.record, &e.flag, nil
 	}
 	commits, size := s.decoded.commits.Load(), 0
 	err = s.view(func(tx *bbolt.Tx) error {
 		r, size, err = s.fileRecord(tx, id)
-		found = r != nil || err != nil
 		return err
 	})
-	if found && err == nil {
+	if r != nil && err == nil {
 		s.decoded.add(r, size, commits)
 	}
-	return r, found, err
+	return r, nil, err
 }
 
 // Records counts the records.

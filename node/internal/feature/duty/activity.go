@@ -15,9 +15,10 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/lib/errs"
 )
 
-// Two indexes let a page read only the period that it asks about. Both are by custodian and kind, the newest first.
+// These indexes let a page read only the period that it asks about. All are by custodian and kind, the newest first.
 const (
 	activeIndex = "da" // once for each day on which something happened, under that day's last moment
+	saidIndex   = "dn" // under the last moment that has a note
 	graveIndex  = "dg" // emergencies and responses, by their end
 )
 
@@ -29,18 +30,29 @@ func indexActivity(d *ledger.Deriver, _ *policy.Policy, _ string) {
 	if !policy.IsMatter(d.Def) && !slices.Contains(besideMatters, d.Def.ID) {
 		return
 	}
-	lastOfDay := map[int64]int64{}
+	lastOfDay, lastSaid := map[int64]int64{}, int64(0)
 	for e := range r.Entries {
 		if at := records.Happened(*e); !slices.Contains(untold, e.Effect) {
 			lastOfDay[endOfDay(at)] = max(lastOfDay[endOfDay(at)], at)
+			if mayHaveNote(r, e) {
+				lastSaid = max(lastSaid, at)
+			}
 		}
 	}
 	for _, at := range lastOfDay {
 		d.Key(records.KeyOf(activeIndex, r.Custodian, d.Def.ID), math.MaxInt64-at)
 	}
+	if lastSaid > 0 {
+		d.Key(records.KeyOf(saidIndex, r.Custodian, d.Def.ID), math.MaxInt64-lastSaid)
+	}
 	if isGrave(r) && r.Import == "" {
 		d.Key(records.KeyOf(graveIndex, r.Custodian, d.Def.ID), math.MaxInt64-endOf(d.Def, r))
 	}
+}
+
+// mayHaveNote is false only for an entry that shows no text to anybody.
+func mayHaveNote(r *domain.Record, e *domain.Entry) bool {
+	return len(e.Sealed) > 0 || e.Withdrawn || len(r.Late) > 0
 }
 
 // endOfDay returns the last millisecond of a day in UTC. Any fixed division of time would do.

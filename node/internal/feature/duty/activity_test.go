@@ -81,7 +81,7 @@ func TestTheDeskMissesNothingWhileAnUpgradeDerivesItsIndexes(t *testing.T) {
 	_, _, err := b.Ledger.Store.EachRecord(envelope.RecordID{}, math.MaxInt, func(r *domain.Record) error {
 		derived, err := b.Ledger.Derive(r)
 		derived.Index = slices.DeleteFunc(derived.Index, func(key []byte) bool {
-			return slices.Contains([]string{"da\x00", "dg\x00", "ce\x00"}, string(key[:3]))
+			return slices.Contains([]string{"da\x00", "dg\x00", "dn\x00", "ce\x00"}, string(key[:3]))
 		})
 		emptied.Rederive, emptied.Rows = true, append(emptied.Rows, store.Row{Record: r, Derived: derived})
 		return err
@@ -95,5 +95,15 @@ func TestTheDeskMissesNothingWhileAnUpgradeDerivesItsIndexes(t *testing.T) {
 	fixture.Must(t, b.Lookup.RebuildStaleLists(t.Context()))
 	if got := answers(); got != want || !b.Lookup.ListsAreCurrent() {
 		t.Errorf("moments, emergencies and closings are %s instead of %s", got, want)
+	}
+}
+
+func TestTheSituationReadsOnlyWhatWasTalkedAbout(t *testing.T) {
+	t.Parallel()
+	b := apptest.New(t)
+	b.Take("duty", registered(b), "note", matter.Input{Note: "已联系电工"})
+	b.ExpectSameReads("duty", map[string]string{"getSituation": ""}, func() { registered(b) })
+	if said := apptest.Call[api.Situation](b, "duty", "getSituation", "", nil).Said; len(said) != 1 || said[0].Text != "已联系电工" {
+		t.Errorf("said was %+v", said)
 	}
 }

@@ -48,7 +48,7 @@ func (b *Duty) register(reg *app.Registry) {
 	reg.RecordSection(countHanded)
 	reg.RecordSection(offerClosing)
 	reg.StepHook(app.StepHook{Take: b.closeToo, Rewrite: leaveOpen})
-	reg.Index(ledger.Lists{Part: "duty", Version: 2, Of: indexActivity})
+	reg.Index(ledger.Lists{Part: "duty", Version: 3, Of: indexActivity})
 	b.joinInbox(reg)
 	reg.Routes(b.routes()...)
 }

@@ -65,7 +65,7 @@ func (b *Duty) inquire(ctx context.Context, c policy.Caller, asked Hours) (api.T
 	if v.responses, err = b.app.Records.QueryAll(ctx, c, view.Query{Kinds: []string{records.KindIncident}}, every); err != nil {
 		return api.Timeline{}, err
 	}
-	t, err := b.timeline(ctx, v, from, to)
+	t, err := v.timeline(ctx, activeIndex, append(v.view.Policy.MatterKinds(), besideMatters...), from, to)
 	t.Items = slices.DeleteFunc(t.Items, func(m api.Moment) bool {
 		return asked.Grave && !m.Grave || asked.Record != "" && m.Record != asked.Record
 	})

@@ -41,21 +41,14 @@ func (b *Duty) Situation(ctx context.Context, c policy.Caller) (api.Situation, e
 	if out.Out, err = responses.Errands(now.Away); err != nil {
 		return out, err
 	}
-	said, err := b.Timeline(ctx, c, v.view.Now-lastHour.Milliseconds(), v.view.Now+1)
+	kinds := append(v.view.Policy.MatterKinds(), records.KindDutyLog, records.KindShift)
+	said, err := v.timeline(ctx, saidIndex, kinds, v.view.Now-lastHour.Milliseconds(), v.view.Now+1)
 	for _, m := range slices.Backward(said.Items) {
-		if m.Text != "" && m.Kind != records.KindAlarm {
+		if m.Text != "" {
 			out.Said = append(out.Said, m)
 		}
 	}
 	return out, err
-}
-
-// Timeline tells what happened between two times on matters, alarms and in the
-// log, as far as the reader may know of it.
-func (b *Duty) Timeline(ctx context.Context, c policy.Caller, from, to int64) (api.Timeline, error) {
-	v := b.viewer(c)
-	from, to = v.period(from, to)
-	return b.timeline(ctx, v, from, to)
 }
 
 // period is the last twelve hours where none is asked for.
@@ -66,9 +59,9 @@ func (v *viewer) period(from, to int64) (int64, int64) {
 	return max(from, to-longestNight.Milliseconds()), to
 }
 
-func (b *Duty) timeline(ctx context.Context, v *viewer, from, to int64) (api.Timeline, error) {
+// timeline tells what happened between two times on the records of an index, as far as the reader may know of it.
+func (v *viewer) timeline(ctx context.Context, index string, kinds []string, from, to int64) (api.Timeline, error) {
 	out := api.Timeline{From: from, To: to, Items: []api.Moment{}}
-	kinds := append(v.view.Policy.MatterKinds(), besideMatters...)
 	told := map[string]bool{}
 	tell := func(f lookup.Found) error {
 		told[f.Record.ID.String()] = true
@@ -76,7 +69,7 @@ func (b *Duty) timeline(ctx context.Context, v *viewer, from, to int64) (api.Tim
 		out.Items = append(out.Items, moments...)
 		return err
 	}
-	if err := v.eachListed(ctx, activeIndex, kinds, from, endOfDay(to), tell); err != nil {
+	if err := v.eachListed(ctx, index, kinds, from, endOfDay(to), tell); err != nil {
 		return out, err
 	}
 	if err := v.onlyOpened(told, tell); err != nil {

@@ -279,7 +279,7 @@ func TestToldAfterwards(t *testing.T) {
 	if err := b.Ledger.Sync(context.Background()); err != nil {
 		t.Fatal(err)
 	}
-	night, err := b.Features.Duty.Timeline(context.Background(), b.People["duty"], called-records.HourMilli, typed+60_000)
+	night, err := b.Features.Duty.Inquire(t.Context(), b.People["duty"], duty.Hours{From: called - records.HourMilli, To: typed + 60_000})
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -87,20 +87,35 @@ func (l *listFacets) byCode() facets.Counts {
 // named lists each facet's values, the most frequent first.
 func (l *listFacets) named(s *selection) map[string][]api.FacetCount {
 	v := s.view
-	holders, sources, states, topics := tally{}, tally{}, tally{}, tally{}
+	type coded struct {
+		def  *domain.Definition
+		code string
+	}
+	byUnit, byTopic, bySource, byState := map[[2]string]int{}, map[string]int{}, map[coded]int{}, map[coded]int{}
 	for handle, n := range l.shown {
 		t := handle.Value()
-		for _, unit := range s.unitsOf(t.unit, t.turn) {
+		byUnit[[2]string{t.unit, t.turn}] += n
+		byTopic[t.topic] += n
+		bySource[coded{t.def, t.source}] += n
+		byState[coded{t.def, t.codes[facets.State]}] += n
+	}
+	for handle, n := range l.withheld {
+		byState[coded{handle.Value().def, handle.Value().codes[facets.State]}] += n
+	}
+	holders, sources, states, topics := tally{}, tally{}, tally{}, tally{}
+	for of, n := range byUnit {
+		for _, unit := range s.unitsOf(of[0], of[1]) {
 			holders.add(unit, n, v.Policy.Name(unit), "")
 		}
-		topics.add(t.topic, n, v.Label(topic.Table, t.topic), "")
-		sources.add(t.source, n, v.FieldText(t.def, view.SourceField(t.def), t.source), t.def.Title.In(v.Lang))
 	}
-	for _, matters := range []map[unique.Handle[traits]]int{l.shown, l.withheld} {
-		for handle, n := range matters {
-			t := handle.Value()
-			states.add(t.codes[facets.State], n, v.StateTitle(t.def, t.codes[facets.State]), t.def.Title.In(v.Lang))
-		}
+	for code, n := range byTopic {
+		topics.add(code, n, v.Label(topic.Table, code), "")
+	}
+	for of, n := range bySource {
+		sources.add(of.code, n, v.FieldText(of.def, view.SourceField(of.def), of.code), of.def.Title.In(v.Lang))
+	}
+	for of, n := range byState {
+		states.add(of.code, n, v.StateTitle(of.def, of.code), of.def.Title.In(v.Lang))
 	}
 	out := facets.Named(v, l.byCode())
 	out["holder"], out["source"], out["state"] = holders.sorted(v), sources.sorted(v), states.sorted(v)

@@ -216,6 +216,7 @@ type sought struct {
 	record              *domain.Record // nil for a draft
 	paths               []string       // of its texts
 	text                string
+	resemblance         func(string) int64 // of another text to it
 	told                catalog.Telling
 	named               bool // It names a person or a thing, such as a bridge.
 	urgency             string
@@ -243,7 +244,7 @@ func (v *viewer) alike(
 	if s.told, err = catalog.Tell(s.text); err != nil {
 		return out, err
 	}
-	s.named = s.told.Alike(s.told).Named
+	s.named, s.resemblance = s.told.Alike(s.told).Named, domain.ResemblanceTo(s.text)
 	if id, notID := envelope.ParseRecordID(self); notID == nil {
 		if s.record, _, err = v.Box.Lookup.Visible(v.Policy, v.Caller.Subject, id); err != nil && !errors.Is(err, errs.ErrNotFound) {
 			return out, err
@@ -409,8 +410,8 @@ func draftText(def *domain.Definition, fields map[string]any) (paths []string, t
 }
 
 func clipRunes(s string, n int) string {
-	if r := []rune(s); len(r) > n {
-		return string(r[:n])
+	if utf8.RuneCountInString(s) > n {
+		return string([]rune(s)[:n])
 	}
 	return s
 }
@@ -442,7 +443,7 @@ func (v *viewer) candidate(id envelope.RecordID, s sought) (*candidate, error) {
 		if err != nil {
 			return nil, err
 		}
-		d.resemblance = domain.Resemblance(s.text, clipRunes(text, alikeRunes))
+		d.resemblance = s.resemblance(clipRunes(text, alikeRunes))
 	}
 	d.Score, _ = v.likeness(s, r, def, d.resemblance, catalog.Likeness{Words: []string{s.text}, Named: s.named, Same: true})
 	return d, nil
