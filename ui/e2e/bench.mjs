@@ -1,4 +1,4 @@
-// Measures the screens for packaging/bench/README.md: a real box, the demo township,
+// Measures the screens: a real box, the demo township,
 // a browser without WebGL. PARTS=heap,wall takes some. Ends with 1 when
 // something misses its target. DATA names the data directory of a box that `bin/bench seed` has made, in place of the demo.
 import { serveBox, startDemo } from './box.mjs'

@@ -11,6 +11,7 @@ import (
 
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/core/audit"
+	"github.com/fengqiao/fengqiao/node/internal/core/complaint"
 	"github.com/fengqiao/fengqiao/node/internal/core/intake"
 	"github.com/fengqiao/fengqiao/node/internal/core/matter"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
@@ -340,4 +341,22 @@ func TestNoRestrictionLeavesAMatterWithoutReaders(t *testing.T) {
 	o := newOffice(t)
 	o.expectRefused("no_reader", "duty", o.convert(o.call(), "to_legal_aid"), "amend",
 		matter.Input{Fields: values{"restricted": "informer"}, Inputs: values{"reason": "supplement"}})
+}
+
+func TestOnlyARecordWithoutRelativesIsAlone(t *testing.T) {
+	o := newOffice(t)
+	single, duplicate, lead := o.call(), o.call(), o.call()
+	o.merge(duplicate, lead)
+	o.accuse(o.MustRecord(lead.ID), o.UserID("mayor"))
+	o.Stop()
+	o.Start() // Only a record that was read from the file keeps the mark.
+	for _, r := range []*domain.Record{single, duplicate, lead} {
+		for range 3 {
+			read := o.MustRecord(r.ID)
+			def, _ := o.Ledger.Policy.Load().Definition(r.Definition)
+			if alone := complaint.Alone(o.Ledger.Policy.Load(), read.Bare()); alone != (r == single) || domain.Restricted(def, read) == alone {
+				t.Errorf("%s: alone is %t, and restricted %t", r.Number, alone, domain.Restricted(def, read))
+			}
+		}
+	}
 }

@@ -107,3 +107,9 @@ func TestTheSituationReadsOnlyWhatWasTalkedAbout(t *testing.T) {
 		t.Errorf("said was %+v", said)
 	}
 }
+
+func TestTheTimelineOfOneMatterReadsNoOther(t *testing.T) {
+	t.Parallel()
+	b := apptest.New(t)
+	b.ExpectSameReads("duty", map[string]string{"getTimeline": "record=" + registered(b).ID.String()}, func() { registered(b) })
+}

@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"io"
+	"maps"
 	"slices"
 	"strings"
 
@@ -65,7 +66,11 @@ func (b *Duty) inquire(ctx context.Context, c policy.Caller, asked Hours) (api.T
 	if v.responses, err = b.app.Records.QueryAll(ctx, c, view.Query{Kinds: []string{records.KindIncident}}, every); err != nil {
 		return api.Timeline{}, err
 	}
-	t, err := v.timeline(ctx, activeIndex, append(v.view.Policy.MatterKinds(), besideMatters...), from, to)
+	kinds, others := append(v.view.Policy.MatterKinds(), besideMatters...), slices.Sorted(maps.Keys(v.opened))
+	if asked.Record != "" { // Its alarms are records of their own.
+		kinds, others = []string{records.KindAlarm}, []string{asked.Record}
+	}
+	t, err := v.timeline(ctx, activeIndex, kinds, from, to, others...)
 	t.Items = slices.DeleteFunc(t.Items, func(m api.Moment) bool {
 		return asked.Grave && !m.Grave || asked.Record != "" && m.Record != asked.Record
 	})
@@ -90,10 +95,9 @@ func (v *viewer) openings(f lookup.Found) (out []api.Moment, err error) {
 	return out, nil
 }
 
-// onlyOpened visits the matters that were opened in the hours and have not changed
-// since they began.
-func (v *viewer) onlyOpened(told map[string]bool, visit func(lookup.Found) error) error {
-	for record := range v.opened {
+// eachUntold visits those of some records that the reader may see and that have not been told of yet.
+func (v *viewer) eachUntold(ids []string, told map[string]bool, visit func(lookup.Found) error) error {
+	for _, record := range ids {
 		id, err := envelope.ParseRecordID(record)
 		if err != nil || told[record] {
 			continue

@@ -59,8 +59,8 @@ func (v *viewer) period(from, to int64) (int64, int64) {
 	return max(from, to-longestNight.Milliseconds()), to
 }
 
-// timeline tells what happened between two times on the records of an index, as far as the reader may know of it.
-func (v *viewer) timeline(ctx context.Context, index string, kinds []string, from, to int64) (api.Timeline, error) {
+// timeline tells what happened between two times on the records of an index and on some others, as far as the reader may know of it.
+func (v *viewer) timeline(ctx context.Context, index string, kinds []string, from, to int64, others ...string) (api.Timeline, error) {
 	out := api.Timeline{From: from, To: to, Items: []api.Moment{}}
 	told := map[string]bool{}
 	tell := func(f lookup.Found) error {
@@ -72,7 +72,7 @@ func (v *viewer) timeline(ctx context.Context, index string, kinds []string, fro
 	if err := v.eachListed(ctx, index, kinds, from, endOfDay(to), tell); err != nil {
 		return out, err
 	}
-	if err := v.onlyOpened(told, tell); err != nil {
+	if err := v.eachUntold(others, told, tell); err != nil {
 		return out, err
 	}
 	slices.SortStableFunc(out.Items, func(a, b api.Moment) int {
