@@ -33,7 +33,7 @@ TAGS := nomsgpack,builtpages
 # Go knows best whether these are out of date.
 .PHONY: $(BIN) $(BIN)-testclock bin/faults bin/newer bin/bench bin/countylog bin/benchpropose bin/benchsearch
 .PHONY: faults faults-possible faults-box faults-county-1 faults-county-2 judges fuzz simulate
-.PHONY: bench bench-ui bench-county bench-search bench-scans bench-large bench-upgrade
+.PHONY: bench bench-routes bench-ui bench-county bench-search bench-scans bench-large bench-upgrade
 
 help: ## show this list
 	@awk -F':.*## ' '/^[a-z0-9-]+:.*## /{printf "  %-16s %s\n", $$1, $$2}' $(MAKEFILE_LIST)
@@ -249,19 +249,18 @@ judges: build setup ## what others judge, fetched for it: the public window, the
 	packaging/judges/pdfa.sh
 	packaging/judges/kernels.sh
 
-bench: bin/bench setup ## durable creates beside PocketBase, accepted to drawn, packages; figures go to packaging/bench/README.md
+bench: bin/bench ## durable creates beside PocketBase; with BEFORE=PROGRAM, these and the desk's pages beside an earlier release
 	bin/bench create -binary $(BIN) -dir $(BENCH) $(if $(BEFORE),-before $(BEFORE))
-	bin/bench follow -binary $(BIN) -dir $(BENCH)
-	bin/bench imports -binary $(BIN) -dir $(BENCH)
-	bin/bench consoles -binary $(BIN) -dir $(BENCH) -records 10000
-	cd ui && node e2e/latency.mjs
-	$(GO) test -run '^$$' -bench . -benchtime 0.5s -benchmem ./cluster/... ./node/... ./search/... ./backup/...
+	$(if $(BEFORE),bin/bench lists -binary $(BIN) -dir $(BENCH) -before $(BEFORE) -records 100000 -queries 300)
+
+bench-routes: bin/bench ## every read route as each role, on a township and its county, at 10,000 and 100,000 records
+	bin/bench routes -binary $(BIN) -dir $(BENCH) -records 100000
 
 MINUTES ?= 3
 
 # memory of a wall that hangs for months (MINUTES=15), frames without WebGL,
 # weak PCs, a long list, alarm to picture
-bench-ui: build setup ## screens against their budget; figures go to packaging/bench/README.md
+bench-ui: build setup ## screens against their budget
 	cd ui && node e2e/latency.mjs && MINUTES=$(MINUTES) node e2e/bench.mjs
 
 bin/countylog:
@@ -269,7 +268,7 @@ bin/countylog:
 
 # also creates with a line and without, one operation on its way to all, an idle
 # line, healing
-bench-county: bin/countylog bin/faults ## the county's log beside etcd; figures go to packaging/bench/README.md
+bench-county: bin/countylog bin/faults ## the county's log beside etcd
 	bin/countylog -dir $(BENCH)
 	bin/faults -profile hour -only creates,lone-operation,idle-line,catch-up,three-days
 
@@ -295,23 +294,15 @@ bench-search: bin/benchsearch ## search beside Lucene (SIZES="10000 100000"); fi
 # a folder with a Python that has onnxruntime; micromamba makes it from conda-forge
 ONNXRUNTIME ?= tmp/onnxruntime
 
-bench-scans: weights font ## reading generated scans, beside onnxruntime; figures go to packaging/bench/README.md
+bench-scans: weights font ## reading generated scans, beside onnxruntime
 	@test -x $(ONNXRUNTIME)/bin/python || \
 		micromamba create -y -q -p $(abspath $(ONNXRUNTIME)) -c conda-forge python=3.11 onnxruntime=1.26 numpy
 	$(GO) build -o bin/readpages ./node/internal/testkit/readpages
 	cd packaging/bench && $(GO) build -o ../../bin/benchscans ./scans
 	bin/benchscans -dir $(BENCH)/scans -python $(ONNXRUNTIME)/bin/python -weights node/internal/lib/ocr/weights/*.tgz
 
-.PHONY: bench-reading
-DOSSIERS ?= 348
-bench-reading: bin/bench font ## an officer's create and search while 1,000 scanned pages are read
-	rm -rf $(BENCH)/dossiers
-	$(GO) run ./node/internal/lib/sample/write -n $(DOSSIERS) $(BENCH)/dossiers >/dev/null
-	bin/bench scans -binary $(BIN) -dir $(BENCH) -scans $(BENCH)/dossiers -runs 15
-
-bench-large: bin/bench setup ## a box of a million records, made once in tmp/bench (30 GB): pages, start, memory, backup
+bench-large: bin/bench setup ## a box of a million records, made once in tmp/bench (30 GB): start, memory, backup
 	bin/bench seed -binary $(BIN) -dir $(BENCH)
-	bin/bench lists -binary $(BIN) -dir $(BENCH)
 	bin/bench ready -binary $(BIN) -dir $(BENCH) -runs 3
 	bin/bench memory -binary $(BIN) -dir $(BENCH)
 	for n in 100000 1000000; do bin/bench backup -binary $(BIN) -dir $(BENCH) -records $$n || exit 1; done

@@ -21,15 +21,16 @@ import (
 // single client too stays within what one session may write.
 type fengqiao struct {
 	*process
-	http    *http.Client
-	desks   []desk
-	turn    atomic.Uint64
-	village string
-	matters []string // ids of open matters, after findMatters
+	http     *http.Client
+	desks    []desk
+	turn     atomic.Uint64
+	village  string // the first of villages
+	villages []string
+	matters  []string // ids of open matters, after findMatters
 }
 
-// desk is one session.
-type desk struct{ cookie, csrf string }
+// desk is one session, or the key of another system.
+type desk struct{ cookie, csrf, key string }
 
 // township makes the demo township in dir where there is none yet.
 func township(ctx context.Context, dir string) error {
@@ -129,11 +130,14 @@ func (f *fengqiao) findVillage() error {
 	}
 	for _, o := range tree.Items {
 		if o.Level == "village" {
-			f.village = o.Code
-			return nil
+			f.villages = append(f.villages, o.Code)
 		}
 	}
-	return fs.ErrNotExist
+	if len(f.villages) == 0 {
+		return fs.ErrNotExist
+	}
+	f.village = f.villages[0]
+	return nil
 }
 
 func (f *fengqiao) get(path string) ([]byte, error) {
@@ -146,6 +150,9 @@ func (f *fengqiao) get(path string) ([]byte, error) {
 }
 
 func (d desk) show(r *http.Request) {
+	if d.key != "" {
+		r.Header.Set("Authorization", "Bearer "+d.key)
+	}
 	if d.cookie != "" {
 		r.AddCookie(&http.Cookie{Name: "fq_session", Value: d.cookie})
 		r.Header.Set("X-CSRF-Token", d.csrf)

@@ -26,13 +26,18 @@ func startTown(ctx context.Context, o options, dir string) (*process, error) {
 }
 
 // seedCounty makes a county of two boxes. Half of its records are the township's filed disputes, and half are their digests.
-func seedCounty(ctx context.Context, o options, dir string, seed *jobSeed) (err error) {
+func seedCounty(ctx context.Context, o options, dir string, seed *jobSeed) error {
 	if err := township(ctx, filepath.Join(dir, townFolder)); err != nil {
 		return err
 	}
 	if _, err := demo.SeedPlace(ctx, filepath.Join(dir, "box"), demo.County); err != nil {
 		return err
 	}
+	return withCounty(ctx, o, dir, func(county, town *process) error { return fillArchive(ctx, o, county, town, seed) })
+}
+
+// withCounty serves the two boxes in dir while work runs.
+func withCounty(ctx context.Context, o options, dir string, work func(county, town *process) error) (err error) {
 	county, err := startFengqiao(ctx, o, dir)
 	if err != nil {
 		return err
@@ -43,6 +48,10 @@ func seedCounty(ctx context.Context, o options, dir string, seed *jobSeed) (err 
 		return err
 	}
 	defer func() { err = errors.Join(err, town.stop()) }()
+	return work(county, town)
+}
+
+func fillArchive(ctx context.Context, o options, county, town *process, seed *jobSeed) error {
 	if err := federate(ctx, o, county, town); err != nil {
 		return err
 	}

@@ -44,7 +44,7 @@ func openOffice(p *process, staff ...string) (*office, error) {
 		}
 		for _, cookie := range res.Cookies() {
 			if cookie.Name == "fq_session" {
-				c.staff[name] = desk{cookie.Value, session.CSRF}
+				c.staff[name] = desk{cookie: cookie.Value, csrf: session.CSRF}
 			}
 		}
 	}

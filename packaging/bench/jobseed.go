@@ -123,7 +123,7 @@ func (s *seeding) jobEvents(ctx context.Context, seed *jobSeed) error {
 		return errors.New("no account " + leaver)
 	}
 	seed.Leaver, seed.Successor = from.User.String(), s.duty.User.String()
-	size, now, closing := seed.Records, time.Now(), s.walk(1)
+	size, now, closing := seed.Records, time.Now(), s.walk(0, false)
 	january := func(year int) time.Time { return time.Date(year, time.January, 1, 0, 0, 0, 0, china) }
 	filing := append(closing, step{&s.duty, "archive", service.Input{Fields: map[string]any{"retention": "y5"}}})
 	sending := []step{{&s.duty, "dispatch", service.Input{Inputs: map[string]any{"to": closingUnit}}}}
@@ -170,18 +170,24 @@ func (s *seeding) jobEvents(ctx context.Context, seed *jobSeed) error {
 // importDisputes imports a register of settled disputes of one year. Each of things is the subject of equally many.
 // None is near a clinic, since a digest that seems private waits for a release.
 func importDisputes(ctx context.Context, o options, p *process, count, year int) error {
-	list := longList{rows: count, header: "案号,案件名称,纠纷类别,调解委员会,申请人,被申请人,调解员,受理日期,协议日期,调解结果,纠纷事实", row: func(n int) string {
+	lines := []string{"案号,案件名称,纠纷类别,调解委员会,申请人,被申请人,调解员,受理日期,协议日期,调解结果,纠纷事实"}
+	for n := range count {
 		thing, fault := things[n%len(things)], faults[n/len(things)%len(faults)]
 		day := time.Date(year, time.January, 1+n%350, 0, 0, 0, 0, china)
-		return fmt.Sprintf("枫人调〔%d〕%06d号,%[3]s%[4]s纠纷,0201,枫桥镇人民调解委员会,楼建平,俞秀英,mediator,%[5]s,%[6]s,written,"+
+		lines = append(lines, fmt.Sprintf("枫人调〔%d〕%06d号,%[3]s%[4]s纠纷,0201,枫桥镇人民调解委员会,楼建平,俞秀英,mediator,%[5]s,%[6]s,written,"+
 			"%[7]s的%[3]s%[4]s已有 %[8]d 天，楼建平认为是俞秀英施工所致，要求修复并赔偿损失，双方多次协商不成。测量用虚构数据。",
-			year, n+1, thing, fault, day.Format(time.DateOnly), day.AddDate(0, 0, 7).Format(time.DateOnly), places[n%2], 1+n%89)
-	}}
-	table := filepath.Join(filepath.Dir(p.data), "disputes.csv")
-	if err := list.write(table); err != nil {
+			year, n+1, thing, fault, day.Format(time.DateOnly), day.AddDate(0, 0, 7).Format(time.DateOnly), places[n%2], 1+n%89))
+	}
+	return p.importTable(ctx, o, lines, "--user", "justice")
+}
+
+// importTable imports matters from the lines of a CSV file.
+func (p *process) importTable(ctx context.Context, o options, lines []string, flags ...string) error {
+	table := filepath.Join(filepath.Dir(p.data), "table.csv")
+	if err := os.WriteFile(table, []byte(strings.Join(lines, "\n")), 0o600); err != nil {
 		return err
 	}
-	_, err := p.command(ctx, o, "import", "cases", "--user", "justice", table)
+	_, err := p.command(ctx, o, append([]string{"import", "cases", table}, flags...)...)
 	return errors.Join(err, os.Remove(table))
 }
 

@@ -2,46 +2,53 @@ package main
 
 import (
 	"context"
+	"encoding/json"
 	"errors"
 	"fmt"
-	"os"
+	"math/rand/v2"
+	"net/http"
 	"path/filepath"
-	"slices"
-	"strings"
 	"time"
+
+	"github.com/fengqiao/fengqiao/node/api"
+	"github.com/fengqiao/fengqiao/node/unstable/demo"
 )
 
-// measureLists asks the same questions of a small and a large box, and of two more of an earlier release if one is given.
-// All run at once and take turns, so that what else the machine does strikes each of them.
+// measureLists asks today's program and an earlier release for the same pages, each on its copy of one box.
+// They take turns, so that what else the machine does strikes both.
 func measureLists(ctx context.Context, o options) (err error) {
-	plans, err := listBoxes(ctx, o)
+	if o.before == "" {
+		return errors.New("name the program of an earlier release with -before")
+	}
+	earlier, dir := o, filepath.Join(o.dir, fmt.Sprint("lists-", o.records))
+	earlier.binary, earlier.port = o.before, o.port+1
+	_, err = seeded(dir, o.records, func(*jobSeed) error {
+		if err := seedDesk(ctx, earlier, filepath.Join(dir, "before")); err != nil {
+			return err
+		}
+		return copyBox(ctx, filepath.Join(dir, "before"), filepath.Join(dir, "today"))
+	})
 	if err != nil {
 		return err
 	}
-	boxes, heading := make([]*fengqiao, len(plans)), "| list |"
-	for i, of := range plans {
-		of.port += i
-		p, failed := startFengqiao(ctx, of, largeDir(of))
+	var boxes []*fengqiao
+	for i, of := range []options{o, earlier} {
+		p, failed := startFengqiao(ctx, of, filepath.Join(dir, []string{"today", "before"}[i]))
 		if failed != nil {
 			return failed
 		}
 		defer func() { err = errors.Join(err, p.stop()) }()
-		if boxes[i], err = signIn(p, desks); err != nil {
+		f, failed := signIn(p, desks)
+		if failed != nil {
+			return failed
+		}
+		if err := errors.Join(settle(ctx, p), f.findMatters()); err != nil {
 			return err
 		}
-		heading += fmt.Sprintf(" %s at %d |", filepath.Base(of.binary), of.records)
+		boxes = append(boxes, f)
 	}
-	for _, f := range boxes {
-		if err := errors.Join(f.awaitBackground(ctx), f.findMatters(), f.quiet(ctx)); err != nil {
-			return err
-		}
-	}
-	fmt.Printf("lists over HTTP, p50 / p99 ms of %d queries each, in turn\n\n", o.queries)
-	fmt.Printf("%s\n%s|\n", heading, strings.Repeat("|---", len(boxes)+1))
-	for _, l := range slices.Concat(deskPages, lists) {
-		if !strings.Contains(l.name, o.only) {
-			continue
-		}
+	fmt.Printf("| p50 / p99 ms of %d requests | today | before |\n|---|---|---|\n", o.queries)
+	for _, l := range []page{inbox, wholeList, duplicates} {
 		if err := l.measure(boxes, o.queries); err != nil {
 			return err
 		}
@@ -49,24 +56,40 @@ func measureLists(ctx context.Context, o options) (err error) {
 	return nil
 }
 
-// listBoxes seeds today's boxes and returns the options of every box. An earlier release has seeded its own in the folder "before".
-func listBoxes(ctx context.Context, o options) (plans []options, err error) {
-	for _, records := range slices.Compact([]int{behind, o.records}) {
-		of := o
-		of.records = records
-		if err := seedLarge(ctx, of); err != nil {
-			return nil, err
-		}
-		if plans = append(plans, of); o.before == "" {
-			continue
-		}
-		of.binary, of.dir = o.before, filepath.Join(o.dir, "before")
-		if _, err := os.Stat(largeDir(of)); err != nil {
-			return nil, fmt.Errorf("run seed-release.sh COMMIT %s %d first: %w", of.dir, records, err)
-		}
-		plans = append(plans, of)
+// seedDesk has a program make a box through its own imports and API. Half of the open events are at the desk, and half at a station.
+func seedDesk(ctx context.Context, o options, dir string) (err error) {
+	if err := townshipOf(ctx, o, dir); err != nil {
+		return err
 	}
-	return plans, nil
+	p, err := startFengqiao(ctx, o, dir)
+	if err != nil {
+		return err
+	}
+	defer func() { err = errors.Join(err, p.stop()) }()
+	open := o.records * openPercent / 100
+	if err := importEvents(ctx, o, p, o.records-open); err != nil {
+		return err
+	}
+	f, err := signIn(p, desks)
+	if err != nil {
+		return err
+	}
+	s := &seeding{villages: f.villages}
+	for n := range open {
+		var made api.Registered
+		event := map[string]any{"kind": "event", "step": "register", "fields": s.fields(rand.New(rand.NewPCG(uint64(n), 1)), n)}
+		answer, err := f.send(f.desks[n%desks], "/records", event, http.StatusCreated)
+		if err == nil {
+			err = json.Unmarshal(answer, &made)
+		}
+		if err == nil && n%2 == 0 {
+			_, err = f.ask("/records/"+made.ID+"/steps/dispatch", fmt.Sprintf(`{"seen":%q,"inputs":{"to":"%s-S01"}}`, made.Version, demo.Township))
+		}
+		if err != nil {
+			return err
+		}
+	}
+	return settle(ctx, p)
 }
 
 // measure prints the page's row of the table.

@@ -24,21 +24,17 @@ type options struct {
 	runs    int           // interleaved runs per figure
 	length  time.Duration // of one run
 	records int           // of the large box
-	scans   string        // a folder of scans to attach
 	queries int           // per list, for percentiles
-	only    string        // part of the names of the jobs to run
+	only    string        // selects jobs or routes
 }
 
 // measurements by name; each prints its own table.
 var measurements = map[string]func(context.Context, options) error{
 	"backup":     measureBackup,
-	"consoles":   measureConsoles,
 	"create":     measureCreate,
-	"follow":     measureFollow,
-	"imports":    measureImports,
 	"jobs":       measureJobs,
 	"lists":      measureLists,
-	"scans":      measureScans,
+	"routes":     measureRoutes,
 	"seed":       seedLarge,
 	"ready":      measureReady,
 	"memory":     measureMemory,
@@ -58,7 +54,7 @@ func main() {
 
 func run(ctx context.Context, args []string) error {
 	if len(args) == 0 || measurements[args[0]] == nil {
-		return errors.New("usage: bench backup|consoles|create|follow|imports|jobs|lists|scans|seed|ready|memory|upgrade [flags]")
+		return errors.New("usage: bench backup|create|jobs|lists|routes|seed|ready|memory|upgrade [flags]")
 	}
 	var o options
 	f := flag.NewFlagSet(args[0], flag.ContinueOnError)
@@ -70,8 +66,7 @@ func run(ctx context.Context, args []string) error {
 	f.DurationVar(&o.length, "length", 4*time.Second, "length of one run")
 	f.IntVar(&o.records, "records", 1_000_000, "records of the large box")
 	f.IntVar(&o.queries, "queries", 1000, "queries per list")
-	f.StringVar(&o.scans, "scans", "", "folder of scans that the box reads meanwhile")
-	f.StringVar(&o.only, "only", "", "run only the rows whose name, with a job's size, contains this, such as \"review at 10000.\"")
+	f.StringVar(&o.only, "only", "", "jobs: part of a row's name and size, such as \"review at 10000.\"; routes: a regular expression")
 	if err := f.Parse(args[1:]); err != nil {
 		return err
 	}

@@ -30,44 +30,19 @@ func posting(name, path, body string) page {
 }
 
 var (
-	inbox      = getting("inbox", "/inbox")
-	firstRows  = posting("list of open matters, first rows", "/lists/matters", `{"filter":{"open":"true"},"quick":true}`)
-	menuCounts = posting("counts in the menu", "/lists/counts",
-		`{"filters":[{"topic":"disputes","open":"true"},{"clock":"overdue","open":"true"}]}`)
+	inbox     = getting("inbox", "/inbox")
+	firstRows = posting("list of open matters, first rows", "/lists/matters", `{"filter":{"open":"true"},"quick":true}`)
+	wholeList = posting("list of open matters, all ids and facets", "/lists/matters", `{"filter":{"open":"true"}}`)
 	// openMatter opens another matter each time.
 	openMatter = page{"matter", func(f *fengqiao, n int) error {
 		_, err := f.get("/records/" + f.matters[n%len(f.matters)] + "/conversation")
 		return err
 	}}
-)
-
-// deskPages are what the console asks for a duty officer.
-var deskPages = []page{
-	inbox,
-	menuCounts,
-	firstRows,
-	posting("list of closed matters, first rows", "/lists/matters", `{"filter":{"open":"false"},"quick":true}`),
-	posting("list of open matters, all ids and facets", "/lists/matters", `{"filter":{"open":"true"}}`),
-	openMatter,
-	{"a matter's possible duplicates", func(f *fengqiao, n int) error {
+	duplicates = page{"a matter's possible duplicates", func(f *fengqiao, n int) error {
 		_, err := f.get("/records/" + f.matters[n%len(f.matters)] + "/duplicates")
 		return err
-	}},
-}
-
-// lists are what the bell, the wall, phones and other programs ask for all day.
-var lists = []page{
-	getting("workbench", "/workbench"),
-	getting("wall", "/wall/snapshot"),
-	getting("queue by clock", "/records?queue=mine&open=true&limit=50"),
-	getting("newest", "/records?queue=incoming&limit=50"),
-	getting("overdue", "/records?queue=overdue&limit=50"),
-	{"village", func(f *fengqiao, _ int) error {
-		_, err := f.get("/records?kind=event&village=" + f.village + "&limit=50")
-		return err
-	}},
-	getting("all, changed last", "/records?queue=all&kind=event&limit=50"),
-}
+	}}
+)
 
 // ask sends a query whose conditions travel in the body.
 func (f *fengqiao) ask(path, body string) ([]byte, error) {

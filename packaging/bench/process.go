@@ -7,10 +7,11 @@ import (
 	"net"
 	"os"
 	"os/exec"
-	"strconv"
 	"strings"
 	"syscall"
 	"time"
+
+	"golang.org/x/sys/unix"
 )
 
 // installedMemory is what packaging/systemd/fengqiao.service gives a box.
@@ -79,18 +80,9 @@ func (p *process) stop() error {
 
 // busy is the processor time that it took since it began.
 func (p *process) busy() (time.Duration, error) {
-	b, err := os.ReadFile(fmt.Sprintf("/proc/%d/stat", p.cmd.Process.Pid))
-	if err != nil {
-		return 0, err
-	}
-	_, fields, _ := strings.Cut(string(b), ") ") // behind the name
-	f := strings.Fields(fields)
-	if len(f) < 13 {
-		return 0, errors.New("no processor time in /proc")
-	}
-	user, err1 := strconv.Atoi(f[11])
-	system, err2 := strconv.Atoi(f[12])
-	return time.Duration(user+system) * 10 * time.Millisecond, errors.Join(err1, err2)
+	var t unix.Timespec
+	err := unix.ClockGettime(int32(^p.cmd.Process.Pid<<3|2), &t) // the clock that clock_getcpuclockid(3) names
+	return time.Duration(t.Nano()), err
 }
 
 // anonymous is the process's anonymous memory in MiB; pages of mapped files

@@ -180,5 +180,5 @@ func (f *fengqiao) mixed(c, n int) error {
 	if n%2 == 0 {
 		return f.create(c, n)
 	}
-	return lists[rand.IntN(3)].load(f, n)
+	return []page{inbox, firstRows, getting("wall", "/wall/snapshot")}[rand.IntN(3)].load(f, n)
 }

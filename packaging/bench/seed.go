@@ -107,7 +107,7 @@ func (s *seeding) fill(ctx context.Context, upTo int) error {
 	for range seedWriters {
 		work.Go(func() {
 			for n := s.next.Add(1); n <= int64(upTo) && ctx.Err() == nil; n = s.next.Add(1) {
-				if err := s.matter(ctx, int(n)); err != nil {
+				if err := s.matter(ctx, int(n), s.when(int(n)), int(n) >= s.newest() && n%2 == 0); err != nil {
 					cancel(err)
 				}
 				if n%10_000 == 0 {
@@ -161,16 +161,15 @@ type step struct {
 	in   service.Input
 }
 
-// matter reports an event and walks it: closed and rated, or, every other
-// one of the newest, still with the desk or with a station.
-func (s *seeding) matter(ctx context.Context, n int) error {
-	s.clock.now.Store(s.when(n).UnixMilli())
+// matter registers an event. It is closed and rated, or stays open with the desk or with a station.
+func (s *seeding) matter(ctx context.Context, n int, at time.Time, open bool) error {
+	s.clock.now.Store(at.UnixMilli())
 	dice := rand.New(rand.NewPCG(uint64(n), 1))
 	r, err := s.box.Create(ctx, s.duty, "event", "register", service.Input{Fields: s.fields(dice, n)})
 	if err != nil {
 		return err
 	}
-	for _, st := range s.walk(n) {
+	for _, st := range s.walk(n, open) {
 		if _, err := s.box.Step(ctx, *st.who, r.ID, st.name, "", st.in); err != nil {
 			return fmt.Errorf("record %d, %s: %w", n, st.name, err)
 		}
@@ -178,10 +177,10 @@ func (s *seeding) matter(ctx context.Context, n int) error {
 	return nil
 }
 
-func (s *seeding) walk(n int) []step {
+func (s *seeding) walk(n int, open bool) []step {
 	note := service.Input{Note: "已电话联系当事人，约定明日上门（虚构）。"}
 	switch {
-	case n < s.newest() || n%2 == 1:
+	case !open:
 		return []step{
 			{&s.duty, "resolve", service.Input{Fields: map[string]any{"result": "已到现场处理，当事人认可。", "solved": true, "method": "09"}}},
 			{&s.duty, "verify", service.Input{}}, {&s.duty, "close", service.Input{}},
