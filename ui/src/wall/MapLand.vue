@@ -85,8 +85,10 @@ const signs = computed(() => placed([
 ].sort((a, b) => turn(a) - turn(b)), { ...box.value, taken: [...fixed.value, ...dots.value] }))
 watch(signs, (all) => {
   const left = areas.value.filter((a) => !a.path && !all.some((s) => s.code === a.code)).map((a) => a.code)
-  if (box.value.width && left.length) emit('unnamed', left)
-})
+  const { clientWidth, clientHeight } = element.value!
+  const measured = Math.abs(clientWidth - box.value.width) + Math.abs(clientHeight - box.value.height) < 2 // It may lag by a frame.
+  if (measured && left.length) emit('unnamed', left)
+}, { flush: 'post' })
 </script>
 
 <template>

@@ -58,7 +58,6 @@ watch([known, () => Math.round(box.value.width), () => Math.round(box.value.heig
 const land = computed(() => {
   const all = known.value
   if (all?.sort === 'positions') return props.page === 'incident' && !unnamed.value.length ? all : undefined
-  if (all?.sort === 'based' && yearly.value) return undefined
   return all && { ...all, areas: all.areas.filter((a) => !unnamed.value.includes(a.code)) }
 })
 const isDrawn = (code?: string) => !!land.value?.areas.some((a) => a.code === code)

@@ -139,8 +139,9 @@ function around(p: Offer, size: Size, deep: number): Picture[] {
   const height = size.height - strip
   const fills = (names: string[]) => names.reduce((sum, n) => sum + Math.min(height, p.fills(n)), 0)
   const [large, emergency] = [!lists.includes(p.panels[0]), p.panels.includes('incident')]
-  const { main, top, rest } = split(p, fills(p.panels.slice(1)) > 2 * height ? ['year'] : [])
-  const under = rest.filter(isChart).slice(0, 1)
+  const shares = p.fills(p.panels[0]) < Infinity // The large panel leaves room above and below it.
+  const { main, top, rest } = split(p, shares && fills(p.panels.slice(1)) > 2 * height ? ['year'] : [])
+  const under = rest.filter(isChart).slice(0, shares ? 1 : 0)
   const room = large ? 2 * sides(size) : Math.floor(size.width / column)
   function filled(own: string[], n: number) {
     const columns = balanced(own, Math.min(n, own.length), deep, fills)

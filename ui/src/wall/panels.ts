@@ -24,7 +24,8 @@ import TownsPanel from './TownsPanel.vue'
 import TrendPanel from './TrendPanel.vue'
 import WeekPanel from './WeekPanel.vue'
 
-/** Panel fills so many units of a column's height. With 0 it has nothing to say, and is skipped. */
+/** Panel fills so many units of a column's height. With 0 it has nothing to say, and is skipped.
+ *  With Infinity it shares its column with no other. */
 export interface Panel { is: Component; props?: object; fills: number }
 
 const heading = 80 // units of a panel's frame and title
@@ -55,7 +56,7 @@ export function panelsOf(data: Snapshot, page: string, onOpen: (code: string) =>
   const emergency = incident ? 250 + 90 * (incident.units.length || incident.steps.length) : 120
   const scene = [incident?.people.some((p) => p.n), incident?.picture, incident?.turnout, ...cameras.value].filter(Boolean).length
   return {
-    map: { is: MapPanel, props: { section, page, onOpen }, fills: when(places.length, 700) },
+    map: { is: MapPanel, props: { section, page, onOpen }, fills: when(places.length, data.outline || data.base_map ? Infinity : 700) },
     figures: numbers('figures', t('wall.figures.title'), today(section, data, visitors), 140, missing),
     hours: { is: HoursPanel, fills: when(outlook?.hours.some(Boolean), 200) },
     trend: { is: TrendPanel, props: { section }, fills: when(worked(section.trend.slice(0, -7)), 330) },

@@ -27,7 +27,7 @@ export function nameSign(site: Point, place: Shown, plate: boolean): Sign {
   const [text, digits] = [widthOf(name, 26), widthOf(figure, look === 'silent' || plate ? 28 : 32)]
   const size = plate
     ? { width: text + digits + (figure ? 32 : 22), height: 44, reach: 160 }
-    : { width: Math.max(text, digits) + 8, height: figure ? 60 : 30, reach: 110 }
+    : { width: Math.max(text, digits) + 8, height: figure ? 60 : 30, reach: 60 }
   return { ...at(site, size), ...place, sort: 'name', text: name, plate, alarm: look === 'grave' || look === 'silent' }
 }
 
