@@ -22,9 +22,9 @@ type archiveQuery struct {
 	Cases []string
 }
 
-func archiveLines[T any](t *testing.T, name string) (all []T) {
+func jsonLines[T any](t *testing.T, name string) (all []T) {
 	t.Helper()
-	data, err := os.ReadFile(filepath.Join("testdata", "archive", name))
+	data, err := os.ReadFile(filepath.Join("testdata", name))
 	if err != nil || len(data) == 0 {
 		t.Fatalf("%s has %d bytes: %v", name, len(data), err)
 	}
@@ -43,7 +43,7 @@ func TestSearchQuality(t *testing.T) {
 	t.Parallel()
 	w, filed := newTown(t), map[string]archivedCase{}
 	mediator := w.people["mediator"]
-	for _, c := range archiveLines[archivedCase](t, "cases.jsonl") {
+	for _, c := range jsonLines[archivedCase](t, "archive/cases.jsonl") {
 		fields := map[string]any{"title": c.Title, "type": c.Type, "facts": c.Facts, "source": "application", "committee": panel,
 			"assigned": []string{mediator.User.String()}, "outcome": "written",
 			"documents/agreement/0/terms": c.Terms, "documents/agreement/0/signed_on": "2025-12-31",
@@ -64,7 +64,7 @@ func TestSearchQuality(t *testing.T) {
 		}
 	}
 
-	queries, answered := archiveLines[archiveQuery](t, "queries.jsonl"), 0
+	queries, answered := jsonLines[archiveQuery](t, "archive/queries.jsonl"), 0
 	for _, q := range queries {
 		found := w.search("mediator", service.SearchQuery{Text: q.Text})
 		hits := slices.Concat(found.Items, found.Near)
@@ -89,4 +89,31 @@ func TestSearchQuality(t *testing.T) {
 	}
 	t.Logf("similar cases of another sort: %d of %d offered", offered-same, offered)
 	atLeast(80, "the first five similar cases that are of the same sort", same, 5*len(filed)) // A missing row is a miss.
+}
+
+// TestEverydayPhrases asks phrases of two to six characters that were written apart from the word lists. Do not tune on them.
+func TestEverydayPhrases(t *testing.T) {
+	t.Parallel()
+	const floor = 0
+	w, ids := newTown(t), map[string]string{}
+	for _, c := range jsonLines[struct{ ID, Title, Content string }](t, "everyday/cases.jsonl") {
+		r := w.report("duty", "event", map[string]any{"title": c.Title, "content": c.Content, "type": "01", "village": villageA})
+		ids[r.ID.String()] = c.ID
+	}
+	type phrase struct {
+		Query string
+		Cases []string
+	}
+	queries, answered := jsonLines[phrase](t, "everyday/queries.jsonl"), 0
+	for _, q := range queries {
+		found := w.search("duty", service.SearchQuery{Text: q.Query})
+		hits := slices.Concat(found.Items, found.Near)
+		if slices.ContainsFunc(hits[:min(len(hits), 10)], func(h api.SearchHit) bool { return slices.Contains(q.Cases, ids[h.Row.ID]) }) {
+			answered++
+		}
+	}
+	t.Logf("%d of %d phrases find their case among the first ten", answered, len(queries))
+	if answered < floor {
+		t.Errorf("fewer than %d", floor)
+	}
 }

@@ -4,6 +4,7 @@ import (
 	"maps"
 	"slices"
 	"strings"
+	"sync"
 
 	"github.com/fengqiao/fengqiao/search/fold"
 	"github.com/fengqiao/fengqiao/search/internal/numbers"
@@ -11,38 +12,56 @@ import (
 
 // Mark finds the phrases of a query in a text, as typed or in other words. It returns spans of characters, in the order of
 // the phrases. In a text that is merely alike, it also marks parts of phrases, or else the official words for them.
-func Mark(text, query string, alike bool) [][2]int {
-	j, spans, paperNumber := join(text), [][2]int{}, !alike && isPaperNumber(query)
+func Mark(text, query string, alike bool) [][2]int { return Marker(query, alike)(text) }
+
+// Marker is Mark for many texts. It reads the query once.
+func Marker(query string, alike bool) func(text string) [][2]int {
+	var phrases []phrase
+	meanings, paperNumber := map[string][]piece{}, !alike && isPaperNumber(query)
 	for _, typed := range Phrases(query) {
-		found := j.findPhrase(phraseIn(typed, paperNumber))
-		if len(found) == 0 && alike {
-			found = j.findPairs(typed)
-			for _, p := range meaningsOf(typed) {
-				found = append(found, j.findPiece(p)...)
-			}
+		if phrases = append(phrases, phraseIn(typed, paperNumber)); alike {
+			meanings[typed] = meaningsOf(typed)
 		}
-		spans = append(spans, merged(found)...)
 	}
-	if len(spans) == 0 && alike {
-		return append(spans, merged(j.findHints(fold.String(query)))...)
+	findHints := sync.OnceValue(func() func(joined) [][2]int { return hintFinder(fold.String(query)) })
+	return func(text string) [][2]int {
+		j, spans := join(text), [][2]int{}
+		for _, p := range phrases {
+			found := j.findPhrase(p)
+			if len(found) == 0 && alike {
+				found = j.findPairs(p.text)
+				for _, meaning := range meanings[p.text] {
+					found = append(found, j.findPiece(meaning)...)
+				}
+			}
+			spans = append(spans, merged(found)...)
+		}
+		if len(spans) == 0 && alike {
+			return append(spans, merged(findHints()(j))...)
+		}
+		return spans
 	}
-	return spans
 }
 
-// findHints returns the official words for a question and both ends of long synonyms, or else its telling characters.
-func (j joined) findHints(folded string) [][2]int {
-	spans := j.find(strings.Fields(linkedWords(folded))...)
+// hintFinder finds the official words for a question and both ends of long synonyms, or else its telling characters.
+func hintFinder(folded string) func(joined) [][2]int {
+	hints, keys := hintsOf(folded), slices.Collect(maps.Keys(keysOf(folded)))
+	var synonyms [][]string
 	for _, p := range meaningsOf(folded) {
-		for _, pairs := range termsOfEach(p.others) {
+		synonyms = append(synonyms, termsOfEach(p.others)...)
+	}
+	return func(j joined) [][2]int {
+		spans := j.find(hints...)
+		for _, pairs := range synonyms {
 			if first, last := j.find(pairs[0]), j.find(pairs[len(pairs)-1]); len(first) > 0 && len(last) > 0 {
 				spans = slices.Concat(spans, first, last) // 欠薪 is 拖欠工资, and so near 拖欠三个月工资.
 			}
 		}
+		if len(spans) > 0 {
+			return spans
+		}
+		return j.find(keys...)
 	}
-	if len(spans) > 0 {
-		return spans
-	}
-	return j.find(slices.Collect(maps.Keys(keysOf(folded)))...)
 }
 
 func (j joined) findPhrase(p phrase) (spans [][2]int) {
@@ -50,7 +69,7 @@ func (j joined) findPhrase(p phrase) (spans [][2]int) {
 		if spans = j.find(p.text); len(spans) == 0 && strings.ContainsRune(j.text, placeholder) {
 			spans = j.find(withPlaceholders(p.text)...)
 		}
-		if len(spans) == 0 && fold.HasCode(p.text) && j.hasDivided(p.text) {
+		if len(spans) == 0 && p.code {
 			spans = joinAt(j.source, true).find(p.text)
 		}
 	}
@@ -66,13 +85,6 @@ func (j joined) findPhrase(p phrase) (spans [][2]int) {
 		ofPieces = append(ofPieces, found...)
 	}
 	return append(spans, ofPieces...)
-}
-
-// hasDivided reports whether a phrase's code stands in the text in groups, or apart from the character before it.
-func (j joined) hasDivided(phrase string) bool {
-	return slices.ContainsFunc(termsOf(phrase), func(term string) bool {
-		return fold.HasCode(term) && (strings.Contains(j.text, term) || slices.Contains(fold.Codes(j.text), term))
-	})
 }
 
 // findPiece marks synonyms only in a text that lacks the typed word.
@@ -122,7 +134,7 @@ func OtherWords(words []Word, alike bool) (out []string) {
 		pieces = append(pieces, phraseOf(text).pieces...)
 	}
 	if alike {
-		pieces = append(meaningsOf(typed), piece{others: strings.Fields(linkedWords(typed))})
+		pieces = append(meaningsOf(typed), piece{others: hintsOf(typed)})
 	}
 	for _, p := range pieces {
 		for _, other := range p.others {

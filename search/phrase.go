@@ -14,6 +14,7 @@ import (
 type phrase struct {
 	text    string
 	literal bool    // It is false for a sum or date in figures, since 2万 is not found in 1.2万.
+	code    bool    // It has a code, which a text may write in groups.
 	pieces  []piece // nil if there is no other way to say it
 }
 
@@ -60,13 +61,13 @@ func isPaperNumber(query string) bool {
 func phraseIn(text string, paperNumber bool) phrase {
 	p := phraseOf(text)
 	if paperNumber && p.literal {
-		p.pieces = nil
+		p.pieces, p.code = nil, false
 	}
 	return p
 }
 
 func phraseOf(text string) phrase {
-	p := phrase{text: text, literal: !strings.ContainsFunc(text, isSign)}
+	p := phrase{text: text, literal: !strings.ContainsFunc(text, isSign), code: fold.HasCode(text)}
 	done, varies, lone := 0, false, false
 	addWords := func(end int) {
 		for i, word := range synonyms.Split(text[done:end]) {

@@ -156,3 +156,15 @@ func TestEveryListedWordFindsItsSynonyms(t *testing.T) {
 		}
 	}
 }
+
+func TestSubjectFindsWhatSharesNoWord(t *testing.T) {
+	t.Parallel()
+	a := archiveOf(t, "摊主的电子秤经过改装，复称少了八两", "加压泵烧毁，水厂安排送水", "高明反映村口的石碑被挪动", "缺斤少两")
+	for query, want := range map[string]string{"缺斤少两": "[a]", "停水": "[b]", "水停了三天": "[b]", "高水": "[]"} {
+		ids := find(t, a.Index, Query{Words: words(query), Scopes: allScopes(), Near: true, Except: []string{"d"}}).IDs
+		if fmt.Sprint(ids[:min(len(ids), 1)]) != want || len(ids) > 0 && len(Mark(a.texts[ids[0][0]-'a'], query, true)) == 0 {
+			t.Errorf("%s is near %v, want first %s, with a mark", query, ids, want)
+		}
+	}
+	a.expect(t, map[string]string{"缺斤少两": "d:缺斤少两", "停水": ""})
+}

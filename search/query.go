@@ -3,7 +3,6 @@ package search
 import (
 	"context"
 	"errors"
-	"maps"
 	"math"
 	"slices"
 	"strings"
@@ -116,6 +115,7 @@ func loadTables() {
 	homophones()
 	official()
 	spoken()
+	subjects()
 }
 
 // read asks a snapshot of the index. After a panic Follow begins a new
@@ -276,17 +276,18 @@ const (
 // holds all.
 func (s *search) resembling(q *Query, found []matched, asked question) ([]string, error) {
 	by := ofQuestion.scorer(found)
-	terms := append(weightsOf(asked.pairs, everyClass...), asked.meanings...)
+	terms := slices.Concat(weightsOf(asked.pairs, everyClass...), asked.meanings, weightsOf(asked.related, Text))
+	singles := weightsOf(asked.singles, everyClass...)
 	candidates, err := s.alike(found, by, terms, Only{}, considered)
 	if err == nil && len(candidates.hits) < maxAlike && len(asked.keys) > 0 {
 		candidates, err = s.alike(found, by, append(terms, weightsOf(asked.keys, Text)...), Only{}, considered)
-		maps.DeleteFunc(asked.singles, func(term string, _ float64) bool { return asked.keys[term] > 0 })
+		singles = slices.DeleteFunc(singles, func(w weighted) bool { return w.class == Text && asked.keys[w.term] > 0 })
 	}
 	if err != nil {
 		return nil, err
 	}
 	only(found, candidates.hits)
-	singles, ordered := weightsOf(asked.singles, everyClass...), best{keep: maxAlike}
+	ordered := best{keep: maxAlike}
 	for i := range found {
 		m := &found[i]
 		if m.hits == nil {

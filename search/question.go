@@ -2,6 +2,8 @@ package search
 
 import (
 	_ "embed"
+	"iter"
+	"maps"
 	"math"
 	"slices"
 	"strings"
@@ -47,13 +49,24 @@ func readLinks(table string) links {
 // from returns the words that those of a folded text link to, separated by blanks.
 func (l links) from(folded string) string {
 	var out strings.Builder
-	for start := range folded {
-		rest := folded[start:min(start+l.longest, len(folded))]
-		for at, r := range rest {
-			out.WriteString(l.to[rest[:min(at+utf8.RuneLen(r), len(rest))]])
-		}
+	for word := range partsUpTo(folded, l.longest) {
+		out.WriteString(l.to[word])
 	}
 	return out.String()
+}
+
+// partsUpTo visits every run of characters of a text that has at most so many bytes.
+func partsUpTo(text string, size int) iter.Seq[string] {
+	return func(yield func(string) bool) {
+		for start := range text {
+			rest := text[start:min(start+size, len(text))]
+			for at, r := range rest {
+				if !yield(rest[:min(at+utf8.RuneLen(r), len(rest))]) {
+					return
+				}
+			}
+		}
+	}
 }
 
 // linkedWords returns what both tables give for a folded text.
@@ -80,12 +93,14 @@ const (
 	ofOfficial     = 0.7  // a pair of a linked word, in a long question
 	ofLinked       = 0.5  // the same in a short one
 	ofLinkedSingle = 0.2
+	ofSubject      = 0.35 // a word of the subject that fits best
 )
 
 // Lengths of a query, in characters.
 const (
 	fewestKeys    = 3
 	shortQuestion = 8
+	longestPhrase = 10 // A longer question has enough words of its own, and needs none of its subject.
 	longQuestion  = 13
 )
 
@@ -93,6 +108,7 @@ const (
 type question struct {
 	pairs, singles map[string]float64
 	meanings       []weighted
+	related        map[string]float64 // terms of its subjects, which are looked for in case texts only
 	// keys are the characters that may bring in a document by themselves, where pairs and synonyms find too few.
 	keys map[string]float64
 }
@@ -100,7 +116,7 @@ type question struct {
 // questionOf reports false for a query that describes nothing and has fewer than two pairs of characters.
 func questionOf(words []Word) (question, bool) {
 	folded := textOf(words)
-	q := question{pairs: map[string]float64{}, singles: map[string]float64{}, keys: keysOf(folded)}
+	q := question{pairs: map[string]float64{}, singles: map[string]float64{}, related: map[string]float64{}, keys: keysOf(folded)}
 	scan(folded, func(term string, _, _ int) {
 		if isPair(term) {
 			q.pairs[term] = ofFiller
@@ -111,6 +127,7 @@ func questionOf(words []Word) (question, bool) {
 	}
 	q.addOtherWords(folded)
 	q.add(withoutFillers.Replace(folded), 1, ofSingle)
+	maps.DeleteFunc(q.related, func(term string, weight float64) bool { return q.pairs[term] >= weight })
 	return q, true
 }
 
@@ -134,13 +151,24 @@ func (q *question) addOtherWords(folded string) {
 	if length < longQuestion {
 		q.add(spoken().from(folded), ofLinked*brevity, ofLinkedSingle*brevity)
 	}
+	for word, share := range subjectWords(folded) {
+		terms := termsOf(word)
+		for _, term := range terms {
+			q.related[term] = max(q.related[term], ofSubject*share/math.Sqrt(float64(len(terms))))
+		}
+	}
 	q.add(official().from(folded), ofOfficial+(ofLinked-ofOfficial)*brevity, ofSingle+(ofLinkedSingle-ofSingle)*brevity)
+}
+
+// hintsOf returns all words that the lists have for a folded query without being its synonyms.
+func hintsOf(folded string) []string {
+	return append(strings.Fields(linkedWords(folded)), slices.Sorted(maps.Keys(subjectWords(folded)))...)
 }
 
 // spread is how many times lower than the best a score may be, for the hit in some place. One lucky hit of a
 // description must not empty the first page.
 func (q question) spread(place int) float32 {
-	if len(q.keys) > 0 && place <= 20 {
+	if len(q.keys)+len(q.related) > 0 && place <= 20 {
 		return 3 * leastAlike
 	}
 	return leastAlike
@@ -192,7 +220,7 @@ func describes(folded string) bool {
 		}
 		if all += n; p.Known {
 			listed += n
-		} else if linkedWords(p.Text) != "" {
+		} else if linkedWords(p.Text) != "" || subjects().tells(p.Text) {
 			listed += min(n, 2)
 		}
 	}

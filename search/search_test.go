@@ -148,7 +148,7 @@ func TestFinding(t *testing.T) {
 		"枫事[2026]00001号": "a", "（2026）枫人调0012号": "b", "【２０２６】枫人调0012号": "b", "2026枫人调0012号": "b", "枫人调0012": "b", "00001": "a",
 		"不存在": "", "灯不": "a", "\"建国\"~9": "", "建房挡住": "b", "纠纷": "b", "糾紛": "b", "单小明": "a",
 		"单小明 路灯": "a", "shanxiaoming": "a", "danxiaoming": "a",
-		"SXM": "a", "xiaoming 路灯": "a", "xiaoming 垃圾": "", "shan": "",
+		"SXM": "a", "xiaoming 路灯": "a", "shan": "",
 		"": "c,b,a", "***": "", "？ 路灯": "a", "路灯*": "a", "kind:event": "", "*:*": "", "/.*/": "",
 	} {
 		hits := find(t, x, Query{Words: words(text), Scopes: allScopes()})
@@ -156,8 +156,8 @@ func TestFinding(t *testing.T) {
 			t.Errorf("%q gave %q of %d, want %q", text, got, hits.Total, want)
 		}
 	}
-	for text, want := range map[string]string{"单小明 垃圾": "a,c", "单晓明": "a", "单小朋": "a", "善小明": "a", "单小明 邻居": "b,a",
-		"邻居建房挡了我家采光怎么办": "b"} {
+	for text, want := range map[string]string{"单小明 垃圾": "a,c", "单晓明": "a", "单小朋": "a", "善小明": "a", "单小明 邻居": "a,b",
+		"xiaoming 垃圾": "c", "邻居建房挡了我家采光怎么办": "b"} {
 		if hits := find(t, x, Query{Words: words(text), Scopes: allScopes()}); !hits.Alike || strings.Join(hits.IDs, ",") != want {
 			t.Errorf("%q resembles %v, want %q", text, hits.IDs, want)
 		}

@@ -128,7 +128,8 @@ func (b *scratch) list(s set) []uint32 {
 }
 
 // isSparse reports whether it is cheaper to test postings one by one than to expand them.
-func isSparse(postings uint64, within set) bool { return postings < 2*uint64(len(within)) }
+// That is so if roaring keeps them as a list, which it does up to 4,096 in each 65,536 documents.
+func isSparse(postings uint64, within set) bool { return postings <= max(4096, 4*uint64(len(within))) }
 
 // among lists the postings that are in a set, in ascending order.
 func (b *scratch) among(postings *roaring.Bitmap, within set) []uint32 {

@@ -7,13 +7,13 @@ import (
 
 // A code is a plate, an invoice number or the like: letters and digits, which people write with or without separators.
 const (
-	separators   = "-‐‑–—−·•・._/\u200b"
+	separators   = "‐‑–—−·•・._/\u200b-" // The hyphen is last, for the sake of a regular expression.
 	shortestCode = 6
 )
 
 var (
 	// divided matches groups between separators, a plate with a blank, and at least three groups of digits between blanks.
-	divided = regexp.MustCompile(`[a-z\d]+(?: ?[` + separators + `] ?[a-z\d]+)+|\b[a-z] [a-z\d]{5,6}\b|` +
+	divided = regexp.MustCompile(`[a-z\d]+(?:[` + separators + `][a-z\d]+)+|\b[a-z][ ` + separators + `]{1,3}[a-z\d]{5,6}\b|` +
 		`[a-z]*\d{3,6}(?: \d{3,6}){2,}(?: \d{1,2})?\b`)
 	decimal = regexp.MustCompile(`^\d+\.\d+$`)
 )
@@ -35,6 +35,9 @@ func HasCode(folded string) bool {
 
 // rewriteCodes changes each code of a folded text that is written in groups.
 func rewriteCodes(folded string, change func(code string) string) string {
+	if !strings.ContainsFunc(folded, IsSeparator) {
+		return folded
+	}
 	return divided.ReplaceAllStringFunc(folded, func(code string) string {
 		if !HasCode(Compact(code)) || decimal.MatchString(code) {
 			return code

@@ -78,6 +78,7 @@ func TestSeedTellsEveryState(t *testing.T) {
 	if report, err := node.Check(ctx, dir, service.CheckOptions{}); err != nil || len(report.Problems) > 0 {
 		t.Errorf("check: %v %v", err, report.Problems)
 	}
+	printedNumbersFindTheirMatters(t, dir, clock)
 }
 
 // TestSeedAtAnyHour: nothing is refused in the night of a holiday, when

@@ -110,8 +110,9 @@ func (o *own) ask(q question) (time.Duration, int64, error) {
 	if err != nil {
 		return 0, 0, err
 	}
+	mark := search.Marker(q.text, hits.Alike)
 	for _, id := range hits.IDs {
-		if err := o.snippet(id, q.text, hits.Alike); err != nil {
+		if err := o.snippet(id, mark); err != nil {
 			return 0, 0, err
 		}
 	}
@@ -151,7 +152,7 @@ func (o *own) list(q asked) ([]string, error) {
 }
 
 // snippet reads a record and marks the words in it.
-func (o *own) snippet(id, words string, alike bool) error {
+func (o *own) snippet(id string, mark func(text string) [][2]int) error {
 	i, found := slices.BinarySearchFunc(o.lines, line{id: hashOf([]byte(id))}, byID)
 	if !found {
 		return fmt.Errorf("no record %s", id)
@@ -161,7 +162,7 @@ func (o *own) snippet(id, words string, alike bool) error {
 		return err
 	}
 	record := string(raw)
-	search.Mark(record[strings.LastIndexByte(record, '\t')+1:], words, alike)
+	mark(record[strings.LastIndexByte(record, '\t')+1:])
 	return nil
 }
 

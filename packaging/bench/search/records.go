@@ -236,5 +236,14 @@ func questions(records []record) (out []question) {
 			question{similar, string([]rune(rec.text)[:min(utf8.RuneCountInString(rec.text), maxLikened)])},
 		)
 	}
+	for _, phrase := range everydayPhrases {
+		out = append(out, question{"everyday", phrase})
+	}
 	return out
 }
+
+// everydayPhrases say the disputes of the records in other words.
+var everydayPhrases = strings.Fields(`邻居吵架 跟隔壁不和 争地基 地界不清 房子挡太阳 屋里不透风 楼上太吵 吵得睡不着 老板不发工资 干活不给钱
+	借了钱不给 欠钱赖账 地租给别人 把田包出去 不交房租 租客赖着 被车撞了 撞人不赔钱 没人养老娘 儿子不管老人
+	离婚分房子 两口子分钱 退彩礼 退婚要礼钱 被厂里开除 上班受伤 机器轧了手 物业乱收费 不交物业费 买东西不给退
+	包鱼塘 树被砍了 偷砍树 水沟堵了 浇不上地 猪圈臭 养鸡味大`)

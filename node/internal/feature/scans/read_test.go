@@ -105,3 +105,20 @@ func upgradeThreePages(t *testing.T, recognised int) {
 		t.Errorf("the reading is %+v: %v", got, err)
 	}
 }
+
+func TestAnUpgradeReadsOfficeFilesAgainAndKeepsScans(t *testing.T) {
+	c := newClerk(t)
+	r := c.attach(tiny("a.png", 1), sample.File{Path: "b.txt", Data: []byte("握手言和")})
+	attached := records.FilesAsAttached(r)
+	for i, page := range []scan.Page{{Lines: []ocr.Line{{Text: "早先读过"}}, Visible: true}, {Exact: "12"}} {
+		if err := c.box.Files.SaveReading(r, attached[i], scan.Reading{Version: 1, Total: 1, Pages: []scan.Page{page}}); err != nil {
+			t.Fatal(err)
+		}
+	}
+	c.box.RunUntilIdle()
+	for i, want := range []string{"早先读过", "握手言和"} {
+		if got, err := c.box.Files.Summary(r, attached[i]); err != nil || got.Outdated() || !slices.Equal(got.Texts, []string{want}) {
+			t.Errorf("the reading is %+v, want %s: %v", got, want, err)
+		}
+	}
+}

@@ -102,8 +102,8 @@ func (f finder) Like(ctx context.Context, q searching.FinderLike) ([]string, fun
 const sharedWords = 6
 
 func (f finder) Words(text string) []string { return search.Phrases(text) }
-func (f finder) Mark(text, query string, alike bool) [][2]int {
-	return search.Mark(text, query, alike)
+func (f finder) Marker(query string, alike bool) func(text string) [][2]int {
+	return search.Marker(query, alike)
 }
 
 func (f finder) SameName(name, word string, alike bool) bool {

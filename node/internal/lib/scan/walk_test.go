@@ -101,6 +101,28 @@ func TestEveryFileEndsInAState(t *testing.T) {
 	}
 }
 
+func TestPrivateCharactersAreNotRead(t *testing.T) {
+	needsProcess(t)
+	private := strings.Repeat("\ue001\ue002\ue003\ue004，", 10)
+	for text, want := range map[string]State{
+		private: StateUnread, "调解协议" + private: StatePartial, "申请人王\ue001明": StateRead, strings.Repeat("\uf0a8是\uf0fe否", 20): StateRead,
+	} {
+		for format, file := range map[string][]byte{
+			"text": []byte(text), "ZIP": zipOf(t, "a.txt", text),
+			"DOCX": zipOf(t, "word/document.xml", "<document><p><t>"+text+"</t></p></document>"),
+			"XLSX": zipOf(t, "xl/workbook.xml", `<workbook><sheet id="a"/></workbook>`, "xl/1.xml", "<row><c><t>"+text+"</t></c></row>",
+				"xl/_rels/workbook.xml.rels", `<Relationships><Relationship Id="a" Target="1.xml"/></Relationships>`),
+			"OFD": zipOf(t, "OFD.xml", "<OFD><DocRoot>d.xml</DocRoot></OFD>", "d.xml", `<Document><Page BaseLoc="p.xml"/></Document>`,
+				"p.xml", "<Page><TextObject><TextCode>"+text+"</TextCode></TextObject></Page>"),
+		} {
+			got, _ := withoutOCR(t, usual, file)
+			if s := got.Summary(""); s.State() != want || strings.HasSuffix(s.Trouble().EN, Garbled.Text().EN) == (want == StateRead) {
+				t.Errorf("%s with %q is %s, want %s: %+v", format, text, s.State(), want, s)
+			}
+		}
+	}
+}
+
 func TestArchiveIsReadAroundItsBadMembers(t *testing.T) {
 	needsWeights(t)
 	inner := zipOf(t, "a.gif", string(testFile(t, "page.gif")), "b.txt", "回访记录")

@@ -30,11 +30,11 @@ type Finder interface {
 	// Like lists records whose case text resembles a text, as far as the
 	// scope lets it be read, and says what two texts share that others do not.
 	Like(ctx context.Context, q FinderLike) (ids []string, shared func(a, b string) []string, err error)
-	// Words splits a query into the phrases that Mark finds in full or not at all.
+	// Words splits a query into the phrases that Marker finds in full or not at all.
 	Words(text string) []string
-	// Mark finds the words of a query in a text as spans of characters, and
+	// Marker finds the words of a query in a text as spans of characters, and
 	// parts of them where the text is only alike.
-	Mark(text, query string, alike bool) [][2]int
+	Marker(query string, alike bool) func(text string) [][2]int
 	// SameName reports whether a word spells a name in letters or, where what
 	// is alike counts as well, is nearly the same name.
 	SameName(name, word string, alike bool) bool
@@ -235,6 +235,7 @@ type searching struct {
 	archive      bool
 	asked        FinderQuery
 	listed       []string // the full hits, while near misses are looked for
+	markers      map[marking]func(string) [][2]int
 	others, also []string // the synonyms that were looked for, and those that hits have
 }
 

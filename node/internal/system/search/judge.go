@@ -85,7 +85,7 @@ func (s *searching) matches(m match) bool {
 		return slices.ContainsFunc(m.passages, func(p view.Passage) bool { return p.Name && s.Box.Finder.SameName(p.Text, w.Text, s.alike) })
 	}
 	if s.alike {
-		return len(s.Box.Finder.Mark(text, s.q.Text, true)) > 0 || slices.ContainsFunc(s.words, isName)
+		return len(s.spans(text, s.q.Text, true)) > 0 || slices.ContainsFunc(s.words, isName)
 	}
 	for _, w := range s.words {
 		if !s.hasNumber(m, w) && !s.isNumber(m.Record, w.Text) && !isName(w) && !s.contains(text, w.Text) {
@@ -112,10 +112,27 @@ func (s *searching) hasNumber(m match, w FinderWord) bool {
 	return w.Hash != "" && slices.ContainsFunc(m.numbers, func(n string) bool { return s.Box.numberHash(n) == w.Hash })
 }
 
+type marking struct {
+	query string
+	alike bool
+}
+
+// spans finds a query in a text. A search marks thousands of passages, so it keeps its markers.
+func (s *searching) spans(text, query string, alike bool) [][2]int {
+	key := marking{query, alike}
+	if s.markers == nil {
+		s.markers = map[marking]func(string) [][2]int{}
+	}
+	if s.markers[key] == nil {
+		s.markers[key] = s.Box.Finder.Marker(query, alike)
+	}
+	return s.markers[key](text)
+}
+
 // mark finds what matches in a passage. A name that is written otherwise
 // matches as a whole.
 func (s *searching) mark(p view.Passage) [][2]int {
-	marks := s.Box.Finder.Mark(p.Text, s.q.Text, s.alike)
+	marks := s.spans(p.Text, s.q.Text, s.alike)
 	if len(marks) == 0 && p.Name &&
 		slices.ContainsFunc(s.words, func(w FinderWord) bool { return s.Box.Finder.SameName(p.Text, w.Text, s.alike) }) {
 		return [][2]int{{0, utf8.RuneCountInString(p.Text)}}
@@ -125,7 +142,7 @@ func (s *searching) mark(p view.Passage) [][2]int {
 
 // contains reports whether a text has every phrase of a word, as typed or in other words.
 func (s *searching) contains(text, word string) bool {
-	lacks := func(phrase string) bool { return len(s.Box.Finder.Mark(text, phrase, false)) == 0 }
+	lacks := func(phrase string) bool { return len(s.spans(text, phrase, false)) == 0 }
 	return slices.ContainsFunc(slices.Compact([]string{fold.String(word), fold.JoinCodes(word)}), func(spelling string) bool {
 		return !slices.ContainsFunc(s.Box.Finder.Words(spelling), lacks)
 	})

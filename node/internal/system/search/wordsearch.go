@@ -81,7 +81,7 @@ func (s *wordSearch) Hit(f lookup.Found) (api.SearchHit, error) {
 }
 
 func (s *wordSearch) Mark(text string, parts bool) [][2]int {
-	return append(s.Box.Finder.Mark(text, domain.JoinNumbers(s.q.Text), parts), s.markNumbers(text)...)
+	return append(s.spans(text, domain.JoinNumbers(s.q.Text), parts), s.markNumbers(text)...)
 }
 
 // markNumbers finds the telephones and ID cards of the query in a text, also where spaces or hyphens divide them.
