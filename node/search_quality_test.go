@@ -94,7 +94,7 @@ func TestSearchQuality(t *testing.T) {
 // TestEverydayPhrases asks phrases of two to six characters that were written apart from the word lists. Do not tune on them.
 func TestEverydayPhrases(t *testing.T) {
 	t.Parallel()
-	const floor = 0
+	const floor = 96
 	w, ids := newTown(t), map[string]string{}
 	for _, c := range jsonLines[struct{ ID, Title, Content string }](t, "everyday/cases.jsonl") {
 		r := w.report("duty", "event", map[string]any{"title": c.Title, "content": c.Content, "type": "01", "village": villageA})

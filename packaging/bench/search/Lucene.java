@@ -103,7 +103,7 @@ public class Lucene {
             if (kind.equals("similar")) {
                 return searcher.search(query, 100).scoreDocs.length;
             }
-            if (kind.equals("question") || kind.equals("everyday")) { // block-max WAND, which counts no facets
+            if (kind.equals("question")) { // block-max WAND, which counts no facets
                 TopDocs top = searcher.search(query, 10);
                 highlighter.highlight("text", query, top);
                 return top.totalHits.value;
@@ -137,7 +137,6 @@ public class Lucene {
                 case "similar":
                     return alike.like("text", new StringReader(text));
                 case "question":
-                case "everyday":
                     return builder.createBooleanQuery("text", text, BooleanClause.Occur.SHOULD);
                 case "1char":
                     return new TermQuery(new Term("characters", text));

@@ -11,6 +11,8 @@ import (
 	"path/filepath"
 	"strings"
 	"time"
+
+	"github.com/fengqiao/fengqiao/search"
 )
 
 // here are the sources of the peers.
@@ -103,6 +105,12 @@ func (p *peer) tell(kind, text string) (string, error) {
 }
 
 func (p *peer) ask(q question) (taken time.Duration, hits int64, err error) {
+	switch q.class { // A peer looks for any of the terms, as it does for a question.
+	case "everyday":
+		q.class = "question"
+	case reworded:
+		q.class, q.text = "question", q.text+" "+strings.Join(search.OtherWords(words(q.text), true), " ")
+	}
 	answer, err := p.tell(q.class, q.text)
 	if err == nil {
 		_, err = fmt.Sscan(answer, &taken, &hits)

@@ -44,7 +44,7 @@ class SQLite:
     def ask(self, kind, text):
         if kind in ("number", "name"):
             found, given = "SELECT rowid AS id FROM record WHERE %s = ?" % kind, [text]
-        elif kind in ("question", "everyday"):
+        elif kind == "question":
             grams = {text[i:i + 3] for i in range(len(text) - 2)}
             query = "SELECT rowid FROM words WHERE words MATCH ? ORDER BY bm25(words) LIMIT 10"
             return len(self.db.execute(query, [" OR ".join('"%s"' % g for g in grams)]).fetchall())
@@ -96,7 +96,7 @@ class PostgreSQL:
         self.run("pg_ctl", "-D", self.dir, "-m", "fast", "stop")
 
     def ask(self, kind, text):
-        if kind in ("question", "everyday"):
+        if kind == "question":
             return 0  # nothing like it
         if kind in ("number", "name"):
             where, given = kind + " = %s", [text]
@@ -152,10 +152,10 @@ class Xapian:
         if kind in ("number", "name"):
             query = x.Query({"number": "Q", "name": "N"}[kind] + text)
         else:
-            query = x.Query(x.Query.OP_OR if kind in ("question", "everyday") else x.Query.OP_AND, list(self.terms(text, False)))
+            query = x.Query(x.Query.OP_OR if kind == "question" else x.Query.OP_AND, list(self.terms(text, False)))
         asked = x.Enquire(self.db)
         asked.set_query(query)
-        spies = [x.ValueCountMatchSpy(i) for i in range(len(FACETS))] if kind not in ("question", "everyday") else []
+        spies = [x.ValueCountMatchSpy(i) for i in range(len(FACETS))] if kind != "question" else []
         for spy in spies:
             asked.add_matchspy(spy)
         found = asked.get_mset(0, 10, self.db.get_doccount() if spies else 10)

@@ -203,7 +203,8 @@ type question struct{ class, text string }
 const (
 	perClass   = 60
 	similar    = "similar"
-	maxLikened = 300 // characters of a matter that others are likened to
+	reworded   = "reworded" // an everyday phrase, for which a peer is also given the words that this index adds
+	maxLikened = 300        // characters of a matter that others are likened to
 )
 
 // questions are cut from records, so that each has an answer.
@@ -237,7 +238,7 @@ func questions(records []record) (out []question) {
 		)
 	}
 	for _, phrase := range everydayPhrases {
-		out = append(out, question{"everyday", phrase})
+		out = append(out, question{"everyday", phrase}, question{reworded, phrase})
 	}
 	return out
 }

@@ -1,6 +1,7 @@
 package scans
 
 import (
+	"fmt"
 	"path/filepath"
 	"slices"
 	"testing"
@@ -59,10 +60,10 @@ func TestNewScansGoBeforeTheBacklog(t *testing.T) {
 
 func TestStoredSampleOfScans(t *testing.T) {
 	local, open := openQueue(t)
-	const stored = `{"record":"r","attached":7,"backlog":true,"foreign":true,"pages":3,"done":true,"trouble":true,"version":1}`
-	here, lost := envelope.Hash{1}, envelope.Hash{0xff}
-	for _, file := range []envelope.Hash{here, lost} {
-		if err := local.Put("readings", file[:], []byte(stored), time.Time{}); err != nil {
+	const stored = `{"record":"r","attached":7,"backlog":true,"foreign":true,"pages":3,"done":true,"trouble":true,"version":%d}`
+	here, old, lost := envelope.Hash{1}, envelope.Hash{2}, envelope.Hash{0xff}
+	for file, version := range map[envelope.Hash]int{here: scan.Version, old: 1, lost: scan.Version} {
+		if err := local.Put("readings", file[:], fmt.Appendf(nil, stored, version), time.Time{}); err != nil {
 			t.Fatal(err)
 		}
 	}
@@ -70,9 +71,10 @@ func TestStoredSampleOfScans(t *testing.T) {
 	if err := q.load(); err != nil {
 		t.Fatal(err)
 	}
-	waits := scanRow{Record: "r", Attached: 7, Backlog: true, Foreign: true, Version: 1, file: lost}
-	done := scanRow{Record: "r", Attached: 7, Backlog: true, Foreign: true, Pages: 3, Done: true, Trouble: true, Version: 1, file: here}
-	if q.rows[here] != done || q.rows[lost] != waits {
+	waits := scanRow{Record: "r", Attached: 7, Backlog: true, Foreign: true, Version: scan.Version, file: lost}
+	done := scanRow{Record: "r", Attached: 7, Backlog: true, Foreign: true, Pages: 3, Done: true, Trouble: true, Version: scan.Version, file: here}
+	outdated := scanRow{Record: "r", Attached: 7, Backlog: true, Foreign: true, Version: 1, file: old}
+	if q.rows[here] != done || q.rows[lost] != waits || q.rows[old] != outdated {
 		t.Errorf("%+v", q.rows)
 	}
 }

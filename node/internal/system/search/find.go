@@ -357,7 +357,9 @@ func (s *searching) split() {
 	for _, text := range fold.Fields(domain.JoinNumbers(s.q.Text)) {
 		w, n := FinderWord{Text: text}, domain.NormalNumber(text)
 		_, hashed := domain.SplitNumbers(n) // What the index holds as a hash must be looked up as one.
-		if domain.ValidIDCard(n) || domain.ValidCreditCode(n) || wire.IsReceiptNumber(n) || slices.Contains(hashed, domain.SoughtNumber(n)) ||
+		if wire.IsReceiptNumber(n) {
+			w.Hash = s.Box.numberHash(domain.SoughtNumber(n))
+		} else if domain.ValidIDCard(n) || domain.ValidCreditCode(n) || slices.Contains(hashed, domain.SoughtNumber(n)) ||
 			len(n) >= minPhone && domain.ValidPhone(domain.NormalPhone(text)) {
 			w.Hash = s.Box.numberHash(domain.SoughtNumber(text))
 		} else if end, ok := askedEnd(text); ok {
