@@ -9,6 +9,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/api"
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/assembly"
+	"github.com/fengqiao/fengqiao/node/internal/testkit/fixture"
 	"github.com/fengqiao/fengqiao/node/service"
 )
 
@@ -38,7 +39,9 @@ func printedNumbersFindTheirMatters(t *testing.T, dir string, clock *pastClock) 
 			}
 		}
 	}
-	t.Log(forms)
+	if forms["枫调卷〔0〕0号"] == 0 || forms["0-TJ·0-D0-0"] == 0 || len(forms) < 10 {
+		t.Errorf("the papers have only these forms of numbers: %v", forms)
+	}
 	c, _ := n.Box.CallerByName("justice")
 	cases, err := n.Box.Records(t.Context(), c, service.Query{Kinds: []string{"mediation"}, State: "archived", Limit: 1})
 	must(t, err)
@@ -66,7 +69,7 @@ func expectFound(t *testing.T, box *service.Box, c service.Caller, number string
 	must(t, ledger.Sync(t.Context()))
 	head, err := ledger.Head()
 	must(t, err)
-	assembly.Of(box).System.Search.Finder.WaitFor(t.Context(), head)
+	fixture.Until(t, "the index stays behind", func() bool { return assembly.Of(box).System.Search.Finder.WaitFor(t.Context(), head) })
 	out, err := box.Search(t.Context(), c, service.SearchQuery{Text: number})
 	must(t, err)
 	if out.Alike || !slices.ContainsFunc(out.Items, func(h api.SearchHit) bool { return h.Row.ID == r.ID.String() }) {

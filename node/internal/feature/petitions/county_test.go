@@ -121,6 +121,10 @@ func TestCountySendsAPetitionBackOverACutLine(t *testing.T) {
 					t.Errorf("%s: letter %d lacks %s: %v", way, i, want, err)
 				}
 			}
+			indexed, err := a.System.Search.SearchText(a.People["clerk"], r)
+			if want := fmt.Sprintf("信复查〔%s〕%04d号", today[:4], issued); !strings.Contains(fmt.Sprint(indexed.Numbers), want) {
+				t.Errorf("%s: it is found by %v, and not by %s: %v", way, indexed.Numbers, want, err)
+			}
 		}
 		awaits := func(want string, reminds bool) {
 			page, err := a.View(a.People["clerk"], r.ID)

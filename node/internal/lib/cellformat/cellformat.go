@@ -35,6 +35,7 @@ type Formats struct {
 	From1904 bool
 	codes    map[int]string
 	parsed   map[int][]nfp.Section
+	ofText   map[int][]nfp.Token
 }
 
 // longestCode is Excel's limit of 255 characters, in bytes.
@@ -83,12 +84,28 @@ func (f *Formats) sections(id int) []nfp.Section {
 		code = "yyyy年m月d日"
 	}
 	parser := nfp.NumberFormatParser()
-	sections := slices.DeleteFunc(parser.Parse(chineseCodes.Replace(code)), func(s nfp.Section) bool { return s.Type == nfp.TokenSectionText })
+	sections := parser.Parse(chineseCodes.Replace(code))
 	if f.parsed == nil {
-		f.parsed = map[int][]nfp.Section{}
+		f.parsed, f.ofText = map[int][]nfp.Section{}, map[int][]nfp.Token{}
 	}
-	f.parsed[id] = sections
-	return sections
+	isText := func(s nfp.Section) bool { return s.Type == nfp.TokenSectionText }
+	if at := slices.IndexFunc(sections, isText); at >= 0 {
+		f.ofText[id] = sections[at].Items
+	}
+	f.parsed[id] = slices.DeleteFunc(sections, isText)
+	return f.parsed[id]
+}
+
+// AroundText returns the words that the format with an id displays before and behind a text.
+func (f *Formats) AroundText(id int) (before, behind string) {
+	f.sections(id)
+	for _, t := range f.ofText[id] {
+		if t.TType == nfp.TokenTypeTextPlaceHolder {
+			before, behind = before+behind, ""
+		}
+		behind += literalOf(t)
+	}
+	return strings.TrimSpace(before), strings.TrimSpace(behind)
 }
 
 // Read returns a number in the format with an id.

@@ -31,13 +31,22 @@ func (w *workbook) sharedText(i int) string {
 	return w.shared[i]
 }
 
+func (w *workbook) formatOf(style int) int {
+	if style < 0 || style >= len(w.styles) {
+		return 0
+	}
+	return w.styles[style]
+}
+
+// text writes a text with the words that its cell's format adds.
+func (w *workbook) text(text string, style int) string {
+	before, behind := w.formats.AroundText(w.formatOf(style))
+	return before + text + behind
+}
+
 // number writes a number as its cell displays it, but without rounding or separators. A date that lacks a part is written in full.
 func (w *workbook) number(x float64, style int) string {
-	id := 0
-	if style >= 0 && style < len(w.styles) {
-		id = w.styles[style]
-	}
-	switch v := w.formats.Read(x, id); {
+	switch v := w.formats.Read(x, w.formatOf(style)); {
 	case v.IsTime && v.At.IsZero():
 		return v.Exact
 	case v.IsTime && x < 1:

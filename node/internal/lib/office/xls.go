@@ -151,10 +151,10 @@ func (w *workbook) define(rec record) {
 func (r *reader) cells(w *workbook, rec record) {
 	switch d := rec.data; rec.kind {
 	case recLabelSST:
-		r.write(w.sharedText(u32(d, 6)))
+		r.write(w.text(w.sharedText(u32(d, 6)), u16(d, 4)))
 		r.write("\t")
 	case recLabel, recRichLabel:
-		r.write(rec.text(6) + "\t")
+		r.write(w.text(rec.text(6), u16(d, 4)) + "\t")
 	case recNumber, recFormula:
 		if u16(d, 12) != 0xffff { // Otherwise the result is no number. A text follows in a record of its own.
 			r.write(w.number(math.Float64frombits(u64(d, 6)), u16(d, 4)) + "\t")

@@ -67,14 +67,14 @@ func (a *archive) worksheet(w *workbook, name string) error {
 			v, err := strconv.ParseFloat(strings.TrimSpace(t.text), 64)
 			switch kind := cell.attr("t"); {
 			case err == nil && kind == "s":
-				a.write(w.sharedText(int(v)))
+				a.write(w.text(w.sharedText(int(v)), cell.number("s")))
 			case err == nil && (kind == "" || kind == "n"):
 				a.write(w.number(v, cell.number("s")))
 			default:
-				a.write(cellEscapes.Replace(t.text))
+				a.write(w.text(cellEscapes.Replace(t.text), cell.number("s")))
 			}
 		case "/t":
-			a.write(cellEscapes.Replace(t.text))
+			a.write(w.text(cellEscapes.Replace(t.text), cell.number("s")))
 		case "/oddHeader", "/oddFooter":
 			a.header(t.text)
 		case "/c":

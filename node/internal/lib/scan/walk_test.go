@@ -123,6 +123,20 @@ func TestPrivateCharactersAreNotRead(t *testing.T) {
 	}
 }
 
+func TestCellsHaveTheWordsOfTheirFormat(t *testing.T) {
+	needsProcess(t)
+	got, _ := withoutOCR(t, usual, zipOf(t, "xl/workbook.xml", `<workbook><sheet id="a"/></workbook>`,
+		"xl/_rels/workbook.xml.rels", `<Relationships><Relationship Id="a" Target="1.xml"/></Relationships>`,
+		"xl/sharedStrings.xml", "<sst><si><t>013</t></si></sst>",
+		"xl/styles.xml", `<styleSheet><numFmt numFmtId="170" formatCode='"调字"000"号"'/><numFmt numFmtId="171" formatCode='"调字"@"号"'/>
+			<cellXfs><xf numFmtId="170"/><xf numFmtId="171"/><xf numFmtId="49"/></cellXfs></styleSheet>`,
+		"xl/1.xml", `<row><c s="0"><v>12</v></c><c s="1" t="s"><v>0</v></c><c s="1" t="inlineStr"><is><t>014</t></is></c>
+			<c s="0" t="s"><v>0</v></c><c s="2" t="s"><v>0</v></c></row>`))
+	if texts := fmt.Sprint(got.Summary("").Texts); texts != "[调字012号\t调字013号\t调字014号\t013\t013]" {
+		t.Errorf("the cells are %q", texts)
+	}
+}
+
 func TestArchiveIsReadAroundItsBadMembers(t *testing.T) {
 	needsWeights(t)
 	inner := zipOf(t, "a.gif", string(testFile(t, "page.gif")), "b.txt", "回访记录")
