@@ -25,7 +25,8 @@ const (
 
 // printedNumbers returns a record's number, its former ones and those of its papers.
 func printedNumbers(r *domain.Record) []string {
-	return slices.DeleteFunc(slices.Concat([]string{r.Number}, records.OtherNumbers(r), paperNumbers(r)), func(n string) bool { return n == "" })
+	all := slices.Concat([]string{r.Number}, records.OtherNumbers(r), paperNumbers(r))
+	return slices.DeleteFunc(all, func(n string) bool { return n == "" })
 }
 
 // paperNumbers returns the numbers of agreements, letters and the dossier. A step that numbers a paper has it in its input "alias".
