@@ -1162,13 +1162,13 @@ export interface paths {
         get?: never;
         /**
          * Let the command room's wall show the words of last week's brief for four hours
-         * @description Let the command room's wall show the words of last week's brief for four hours. For duty_officer, leader, county_officer.
+         * @description Let the command room's wall show the words of last week's brief for four hours. For duty_officer, leader.
          */
         put: operations["releaseBrief"];
         post?: never;
         /**
          * Take the words of the brief off the wall
-         * @description Take the words of the brief off the wall. For duty_officer, leader, county_officer.
+         * @description Take the words of the brief off the wall. For duty_officer, leader.
          */
         delete: operations["withdrawBrief"];
         options?: never;

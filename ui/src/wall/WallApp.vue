@@ -6,11 +6,12 @@ import { checkSound, ring, silent, useSound } from '../shared/sound'
 import AlarmBanner from './AlarmBanner.vue'
 import { muted, useBell } from './bell'
 import { useBox } from './box'
+import { briefPages, useBrief } from './brief'
 import { followCameras } from './cameras'
 import { isNight, lightAt, sweeps, useCare } from './care'
 import { companionsOf } from './companions'
 import { useBeat, useFeed, useOutlines, type Snapshot, type WallRunning } from './feed'
-import { geometry, none, size, squeezed, useFrame } from './frame'
+import { geometry, none, size, squeezed, useFrame, type Page } from './frame'
 import { t } from './i18n'
 import { feedKey } from './keys'
 import PageView from './PageView.vue'
@@ -51,25 +52,31 @@ const faults = computed(() => [
 ].filter(Boolean))
 const incidentPage = { id: 'incident', panels: ['map', 'scene', 'incident'] }
 followCameras(() => (data.incident?.title ? data.incident.id : undefined))
+const listed = computed(() => (previewed.value ? [previewed.value] : data.screen?.pages ?? []))
+const isBrief = (p: Page) => p.panels.includes('brief')
+const lastWeek = useBrief(() => listed.value.some(isBrief))
+const brief = computed(() => lastWeek.value && briefPages(lastWeek.value))
+const inMeeting = () => data.screen?.layout === 'meeting'
 /** planned has the page of an emergency second while one runs, and the county's lines at the county alone. */
 const planned = computed(() => {
-  if (previewed.value) return [previewed.value]
-  const all = [...data.screen?.pages ?? []].filter((p, _, pages) => p.id !== 'county' || county.value || pages.length === 1)
-  if (data.incident && !all.some((p) => p.id === 'incident')) all.splice(1, 0, incidentPage)
+  const all = listed.value.filter((p, _, pages) => p.id !== 'county' || county.value || pages.length === 1)
+    .flatMap((p) => (isBrief(p) ? brief.value?.pages ?? [] : [p]))
+  if (data.incident && !previewed.value && !all.some((p) => p.id === 'incident')) all.splice(1, 0, incidentPage)
   return all
 })
-const panels = computed(() =>
-  Object.fromEntries(data.screen ? planned.value.map((p) => [p.id, panelsOf(data as Snapshot, p.id, open)]) : []))
+const panels = computed(() => Object.fromEntries(
+  data.screen ? planned.value.map((p) => [p.id, { ...panelsOf(data as Snapshot, p.id, open), ...brief.value?.panels }]) : []))
+const isKind = (id: string) => !!data.sections?.some((s) => s.kind === id)
 const frame = useFrame(() => (data.screen ? planned.value : []).map((p) => ({
   ...p,
-  spare: companionsOf(p.id, visitors(), !!data.sections?.some((s) => s.kind === p.id)),
+  spare: [...p.id === 'brief' ? brief.value?.spare ?? [] : [], ...companionsOf(p.id, visitors(), isKind(p.id))],
   fills: (name) => panels.value[p.id][name]?.fills ?? 0,
 })))
 const centre = computed(() => data.title?.name || (data.of_name ? t('wall.centre', { name: data.of_name }) : ''))
 const emblem = computed(() => data.title?.emblem && `/api/v1/wall/emblem?v=${data.title.emblem}`)
 const bands = useBox(useTemplateRef('lines'))
 const rotation = useRotation(() => ({ held: alarms.value.length > 0,
-  seconds: data.screen?.seconds ?? 30, count: frame.value.sheets.length }))
+  seconds: inMeeting() ? Infinity : data.screen?.seconds ?? 30, count: frame.value.sheets.length }))
 // A changed layout begins with its first page, not at the position that the old one had reached.
 watch(() => JSON.stringify(data.screen?.pages), rotation.restart)
 // An emergency takes the wall until a minute after somebody took it on; visitors see nothing of it.
@@ -87,6 +94,8 @@ const running = computed(() => {
 const titleOf = (id: string) =>
   data.sections?.find((s) => s.kind === id && id !== 'incident')?.title
     ?? t(`wall.page.${id === 'villages' && county.value ? 'towns' : id}`)
+const heading = computed(() => shown.value && titleOf(shown.value.id) +
+  (inMeeting() && !taken.value ? ` ${rotation.at.value + 1}/${frame.value.sheets.length}` : ''))
 
 /** open looks at a township for a while, and goes back by itself. */
 let back = 0
@@ -96,6 +105,8 @@ function open(code: string) {
   if (code) back = window.setTimeout(open, 120_000, '')
 }
 onBeforeUnmount(() => clearTimeout(back))
+/** turn goes on with a click in a meeting, and back with one in the left third. */
+const turn = (e: MouseEvent) => inMeeting() && rotation.go(rotation.at.value + (e.clientX < innerWidth / 3 ? -1 : 1))
 const shift = useCare(() => connected.value && freshness.value === 'fresh' && !alarms.value.length)
 const place = computed(() => {
   const { x, y } = squeezed.value
@@ -159,7 +170,7 @@ watch(() => data.screen?.tried, async (tried, before) => {
       <p>{{ t('wall.ruler') }}</p>
     </div>
     <div ref="lines" class="lines">
-      <TitleBand :name="centre" :emblem="emblem" :page="shown && titleOf(shown.id)" :live="connected && !refused">
+      <TitleBand :name="centre" :emblem="emblem" :page="heading" :live="connected && !refused">
         <button v-if="of" type="button" class="chip" @click="open('')">← {{ data.box?.organisation_name }}</button>
         <span v-if="data.box?.demo" class="chip">{{ t('wall.demo') }}</span>
         <span v-if="data.to_decide" class="chip warn">▲ {{ t('wall.decide', { n: data.to_decide }) }}</span>
@@ -182,7 +193,7 @@ watch(() => data.screen?.tried, async (tried, before) => {
       <RunningBand v-if="running.length" :running="running" :all="data.situation" />
       <AlarmBanner v-if="alarms.length" :alarms="alarms" :raised="data.alarms_raised ?? 0" />
     </div>
-    <main v-if="data.server_time && shown" :data-sheets="taken ? 1 : frame.sheets.length">
+    <main v-if="data.server_time && shown" :data-sheets="taken ? 1 : frame.sheets.length" @click="turn">
       <PageView :sheet="shown" :panels="panels[shown.id]" :title="titleOf(shown.id)" />
     </main>
     <main v-else-if="data.server_time" data-sheets="0">

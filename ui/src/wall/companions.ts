@@ -8,6 +8,7 @@ const forStaff: Record<string, string[]> = {
   cards: ['rates', 'places', 'states', 'figures', 'live', 'trend', 'events', 'types', 'hours', 'year', 'profile'],
   week: ['events', 'trend', 'places', 'figures', 'states', 'live', 'overdue', 'profile'],
   duty: ['figures', 'live', 'hours', 'overdue', 'places', 'trend', 'rates', 'events', 'states', 'types', 'cards', 'year', 'profile'],
+  brief: ['events', 'trend', 'months', 'year', 'disputes', 'profile'],
   county: ['places', 'rates', 'live', 'overdue', 'types', 'events', 'profile'],
 }
 const forKinds = ['figures', 'trend', 'types', 'states', 'outcomes', 'overdue', 'rates', 'profile']

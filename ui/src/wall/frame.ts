@@ -29,6 +29,7 @@ export interface Frame {
 
 const text = 26 // units of the smallest text
 const column = 440 // units that a panel needs
+const prose = 620 // and one with sentences
 const panel = 230
 const figures = 230 // that stand on top
 const strip = 100 // units that the line on top takes
@@ -68,6 +69,7 @@ const isChart = (name: string) => ['hours', 'months', 'trend'].includes(name)
 /** lists gain nothing by more width than a column's, even as the first of a page. */
 const lists = ['figures', 'year', 'profile', 'results', 'rates', 'mediation', 'forces', 'overdue', 'live', 'cards', 'places', 'types',
   'states', 'outcomes', 'events', 'disputes', 'duty', 'roster', 'example', 'hours']
+const beginsWithList = (p: Page) => p.id === 'brief' || lists.includes(p.panels[0])
 
 function split(p: Page, onTop = ['figures', 'year']) {
   const [main, ...rest] = p.panels
@@ -103,7 +105,7 @@ function open(p: Offer, size: Size): Picture[] {
   const height = size.height - strip
   if (size.width < size.height * 1.2 && size.width >= 2 * column) {
     const deep = Math.max(1, Math.floor(height / 2 / panel))
-    if (lists.includes(main)) return around(p, size, 2 * deep)
+    if (beginsWithList(p)) return around(p, size, 2 * deep)
     const spare = p.spare.slice(0, Math.max(0, (rest.includes('incident') ? 2 : 4) - rest.length)) // Its tasks need a whole column.
     return chunks([...rest, ...spare], 2 * deep).map((part) => {
       if (!part.length) return { id: p.id, columns: '1fr', rows: '1fr', cells: [centre] }
@@ -138,11 +140,11 @@ function balanced(list: string[], n: number, deep: number, fills: (column: strin
 function around(p: Offer, size: Size, deep: number): Picture[] {
   const height = size.height - strip
   const fills = (names: string[]) => names.reduce((sum, n) => sum + Math.min(height, p.fills(n)), 0)
-  const [large, emergency] = [!lists.includes(p.panels[0]), p.panels.includes('incident')]
+  const [large, emergency] = [!beginsWithList(p), p.panels.includes('incident')]
   const shares = p.fills(p.panels[0]) < Infinity // The large panel leaves room above and below it.
   const { main, top, rest } = split(p, shares && fills(p.panels.slice(1)) > 2 * height ? ['year'] : [])
   const under = rest.filter(isChart).slice(0, shares ? 1 : 0)
-  const room = large ? 2 * sides(size) : Math.floor(size.width / column)
+  const room = large ? 2 * sides(size) : Math.floor(size.width / (p.id === 'brief' ? prose : column))
   function filled(own: string[], n: number) {
     const columns = balanced(own, Math.min(n, own.length), deep, fills)
     while (columns.length < n) columns.splice(emergency ? 0 : n, 0, []) // What is done about an emergency stays on the right.

@@ -5,6 +5,7 @@ import { fitScreen } from './frame'
 import WallApp from './WallApp.vue'
 import './wall.css'
 import './panels.css'
+import './brief.css'
 import './map.css'
 
 fitScreen()

@@ -96,7 +96,7 @@ func (b *Figures) release(c *route.Call, in BriefRelease) (out BriefOnWall, err 
 	switch {
 	case err != nil:
 		return out, err
-	case brief.Wall == nil || !brief.Own || c.Caller.Away:
+	case brief.Wall == nil || !brief.Own:
 		return out, errs.ErrForbidden
 	case brief.Wall.Seen != in.Seen:
 		return out, errOtherBrief
@@ -114,7 +114,7 @@ func (b *Figures) release(c *route.Call, in BriefRelease) (out BriefOnWall, err 
 }
 
 func (b *Figures) withdraw(c *route.Call, _ route.None) (none route.None, err error) {
-	if c.Caller.Away || !b.app.Node.Policy().Runs(c.Caller, b.app.Node.Organisation()) {
+	if !b.app.Node.Policy().Runs(c.Caller, b.app.Node.Organisation()) {
 		return none, errs.ErrForbidden
 	}
 	return none, b.app.KV.Delete(releases, []byte(kindBrief))

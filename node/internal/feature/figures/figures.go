@@ -75,8 +75,8 @@ func (b *Figures) briefRoutes() []route.Route {
 			State: remarks, Repeat: route.Answer, Summary: "Replace the remarks on the brief of a period"}, b.writeRemarks),
 		route.New(route.Route{Right: route.Reports, Method: route.Post, Path: "/brief/decisions", ID: "createDecision",
 			Status: http.StatusCreated, Repeat: route.Answer, Summary: "Make a supervised event of what a meeting decided"}, b.decide),
-		route.New(route.Route{Right: route.Reports, Method: route.Put, Path: "/brief/wall", ID: "releaseBrief", Repeat: route.Harmless,
+		route.New(route.Route{Right: route.Desk, Method: route.Put, Path: "/brief/wall", ID: "releaseBrief", Repeat: route.Harmless,
 			Summary: "Let the command room's wall show the words of last week's brief for four hours"}, b.release),
-		route.New(route.Route{Right: route.Reports, Method: route.Delete, Path: "/brief/wall", ID: "withdrawBrief",
+		route.New(route.Route{Right: route.Desk, Method: route.Delete, Path: "/brief/wall", ID: "withdrawBrief",
 			Status: http.StatusNoContent, Repeat: route.Harmless, Summary: "Take the words of the brief off the wall"}, b.withdraw))
 }

@@ -31,7 +31,7 @@ var unversioned = map[string][]string{
 	"it is one person's own": {"saveDraft", "sharePosition", "putOffInboxRows", "saveView", "lockSession",
 		"readAccountChanges"},
 	"it prepares an import, and stores nothing yet": {"mapImport", "confirmWaitingDossier"},
-	"its body names the version":                    {"approveSystem", "putDefinition", "setDeadlines"},
+	"its body names the version":                    {"approveSystem", "putDefinition", "setDeadlines", "releaseBrief"},
 	"it is answered once, and a second is refused":  {"answerRestoreReview"},
 }
 
@@ -106,9 +106,10 @@ func TestNoStaleFormWins(t *testing.T) {
 			func(n int) any { return values{"name": fmt.Sprint("同事", n)} }},
 		"PUT /sign-in/rules": {security, "/sign-in/rules", "",
 			func(n int) any { return values{"second_factor": []string{}, "password_days": 300 + n} }},
-		"PUT /wall/title": {duty, "/wall/title", "", func(n int) any { return values{"welcome": fmt.Sprint("欢迎", n)} }},
-		"PUT /sign-in":    {security, "/sign-in", "", func(int) any { return values{} }},
-		"PUT /gateway":    {system, "/gateway", "", func(int) any { return values{"sms": values{}, "voice": values{}} }},
+		"PUT /wall/title":    {duty, "/wall/title", "", func(n int) any { return values{"welcome": fmt.Sprint("欢迎", n)} }},
+		"PUT /sign-in":       {security, "/sign-in", "", func(int) any { return values{} }},
+		"PUT /gateway":       {system, "/gateway", "", func(int) any { return values{"sms": values{}, "voice": values{}} }},
+		"PUT /brief/remarks": {duty, "/brief/remarks?period=2026", "", func(n int) any { return values{"text": fmt.Sprint("点评", n)} }},
 		"PUT /audit/syslog": {auditor, "/audit/syslog", "",
 			func(n int) any {
 				return values{"address": []string{w.server.Listener.Addr().String(), "", ""}[n], "authority": ""}
@@ -144,6 +145,9 @@ func TestNoStaleFormWins(t *testing.T) {
 		}
 		c := w.clients[form.role]
 		method, path, _ := strings.Cut(strings.Replace(route, "{id}", form.id, 1), " ")
+		if strings.HasPrefix(form.read, "/brief/") { // Its query says which remarks are meant.
+			path = form.read
+		}
 		opened := c.versionOf(form.read, form.id)
 		status, saved, answer := c.versioned(method, path, form.body(0), opened)
 		if status >= 300 || saved == opened || saved != c.versionOf(form.read, form.id) {

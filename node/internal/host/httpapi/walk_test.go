@@ -375,7 +375,7 @@ func TestLockedSession(t *testing.T) {
 	}
 	answers := append([]string{"GET /session", "PUT /session/lock", "DELETE /session", "GET /alarms", "GET /events", "GET /workbench",
 		"GET /callouts/mine", "GET /wall/snapshot", "GET /wall/events", "GET /wall/outlines", "GET /wall/basemap", "POST /wall/beat",
-		"GET /wall/picture", "GET /wall/cameras", "GET /wall/cameras/:id", "GET /wall/emblem", "GET /inbox"}, open...)
+		"GET /wall/picture", "GET /wall/cameras", "GET /wall/cameras/:id", "GET /wall/emblem", "GET /wall/brief", "GET /inbox"}, open...)
 	for _, route := range w.routes() {
 		if route == "DELETE /session" || byKey(route) {
 			continue // the others need it; no session counts at the door

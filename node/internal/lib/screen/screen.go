@@ -54,10 +54,11 @@ const (
 	Duty     = "duty"
 	Cards    = "cards"
 	Week     = "week"
+	Brief    = "brief"  // of last week; its panel of the same name takes as many pictures as it needs
 	County   = "county" // its lines; a township's wall leaves it out
 )
 
-var pages = []string{Overview, Profile, Villages, Incident, Duty, Cards, Week, County}
+var pages = []string{Overview, Profile, Villages, Incident, Duty, Cards, Week, Brief, County}
 
 // panel says whether visitors may see it: who is on duty, which unit has a
 // card and what is done about an incident is for the tenant. No wall draws "skyline", but stored layouts may name it.
@@ -65,7 +66,7 @@ var panels = map[string]bool{
 	"map": true, "figures": true, "trend": true, "types": true, "states": true, "outcomes": true, "places": true, "mediation": true,
 	"overdue": true, "live": true, "duty": false, "roster": false, "cards": false, "incident": false,
 	"hours": true, "flow": true, "skyline": true, "week": true, "rates": true, "lines": true, "forces": false, "scene": false,
-	"profile": true, "year": true, "months": true, "results": true, "example": true, "events": true, "disputes": true,
+	"profile": true, "year": true, "months": true, "results": true, "example": true, "events": true, "disputes": true, Brief: false,
 }
 
 // Builtin gives the layouts of the release.
@@ -81,7 +82,7 @@ func Builtin() []Layout {
 	return []Layout{
 		{Normal, 30, []Page{overview, mediation, cards, week, duty, county}},
 		{Emergency, 60, []Page{incident, duty}},
-		{Meeting, 60, []Page{week, cards, mediation, {"petition", []string{"trend", "figures", "types", "outcomes"}}}},
+		{Meeting, 60, []Page{{Brief, []string{Brief}}}},
 		{Visitor, 30, []Page{profile, mediation, week}},
 	}
 }

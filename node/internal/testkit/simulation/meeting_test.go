@@ -19,21 +19,22 @@ func (f *form) decideAtMeeting() bool {
 	return true
 }
 
-// remark writes the remarks on this week's brief, and releases the words of the last one for the wall.
+// remark has a person write the remarks on this week's brief, and release the words of the last one for the wall.
 func (f *form) remark() bool {
 	week := "/brief/remarks?period=" + f.w.now().Format(time.DateOnly)
+	by := f.w.person(f.matter)
 	var brief figures.Brief
-	return f.by.call("PUT", week, figures.BriefRemarks{Text: "抓紧办理" + f.matter}, nil).ok() && f.by.call("GET", "/brief", nil, &brief).ok() &&
-		f.by.call("PUT", "/brief/wall", figures.BriefRelease{Seen: brief.Wall.Seen}, nil).ok()
+	return by.call("PUT", week, figures.BriefRemarks{Text: "抓紧办理。" + f.matter}, nil).ok() && by.call("GET", "/brief", nil, &brief).ok() &&
+		by.call("PUT", "/brief/wall", figures.BriefRelease{Seen: brief.Wall.Seen}, nil).ok()
 }
 
 func TestMeetingsInHistories(t *testing.T) {
 	t.Parallel()
 	routes := append(routeSet{"getBrief", "getBriefDocx", "getWallBrief"}, everydayRoutes...)
 	for _, history := range []string{
-		"a.duty meeting.decide m1; a.leader meeting.remark one; time pass 192h; a.duty meeting.remark two; office finish m1",
-		"a.leader meeting.decide m1; time pass 192h; a.duty meeting.remark one; a.duty amend m1 restricted=minor",
-		"line cut A; a.duty meeting.decide m1; a.duty meeting.remark one; c.officer meeting.remark two; line heal all; c.officer recall m1 to=B",
+		"a.duty meeting.decide m1; meeting remark a.leader; time pass 192h; meeting remark a.duty; office finish m1",
+		"a.leader meeting.decide m1; time pass 192h; meeting remark a.duty; a.duty amend m1 restricted=minor",
+		"line cut A; a.duty meeting.decide m1; meeting remark a.duty; meeting remark c.duty; line heal all; c.officer recall m1 to=B",
 	} {
 		if o := replay(t, parse(t, history), routes); len(o.failures) > 0 || len(o.skipped) > 0 {
 			t.Errorf("%s\nfailures: %v\nimpossible: %v %s", history, o.failures, o.skipped, o.refusal)
@@ -43,7 +44,7 @@ func TestMeetingsInHistories(t *testing.T) {
 		shows := func() bool {
 			return strings.Contains(w.box("A").person("duty").must("GET", "/wall/brief?room=true", nil, nil).Body.String(), markerStart)
 		}
-		if w.playAll(t, "a.duty meeting.decide m1; a.duty meeting.remark one"); !shows() {
+		if w.playAll(t, "a.duty meeting.decide m1; meeting remark a.duty"); !shows() {
 			t.Error("the wall does not show what the desk has released")
 		}
 		if w.playAll(t, "a.duty amend m1 restricted=minor"); shows() {

@@ -164,7 +164,7 @@ func (f *form) perform() bool {
 		return f.report()
 	case f.verb == "meeting.decide":
 		return f.decideAtMeeting()
-	case f.verb == "meeting.remark":
+	case f.who == "meeting":
 		return f.remark()
 	case creates:
 		return f.create(kind, step)

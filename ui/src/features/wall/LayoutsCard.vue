@@ -20,11 +20,11 @@ const props = defineProps<{ layouts: WallLayouts }>()
 const emit = defineEmits<{ saved: [] }>()
 const reference = useReference()
 const { busy, problem, run } = useTask()
-const fixed = ['overview', 'profile', 'villages', 'week', 'duty', 'county', 'incident', 'cards'] as const
+const fixed = ['overview', 'profile', 'villages', 'week', 'duty', 'county', 'incident', 'cards', 'brief'] as const
 const panels = [
   'map', 'figures', 'hours', 'live', 'overdue', 'places', 'week', 'rates', 'trend', 'types', 'states', 'outcomes',
   'flow', 'mediation', 'duty', 'roster', 'forces', 'cards', 'incident', 'scene', 'lines',
-  'profile', 'year', 'months', 'results', 'example', 'events', 'disputes',
+  'profile', 'year', 'months', 'results', 'example', 'events', 'disputes', 'brief',
 ] as const
 const counted = ['event', 'mediation', 'petition'] // families whose figures walls show
 

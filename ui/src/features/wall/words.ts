@@ -70,6 +70,8 @@ export const t = dictionary({
   'screen.take': { zh: '导出', en: 'Export' },
   'screen.bring': { zh: '导入', en: 'Import' },
   'screen.notJSON': { zh: '不是导出的布局文件', en: 'Not an exported file of layouts' },
+  'screen.page.brief': { zh: '例会简报', en: 'The brief' },
+  'screen.panel.brief': { zh: '上周简报（占整页）', en: "Last week's brief (whole pages)" },
   'screen.page.overview': { zh: '此刻', en: 'Now' },
   'screen.page.profile': { zh: '辖区概览', en: 'Our area' },
   'screen.page.villages': { zh: '各村', en: 'Villages' },
