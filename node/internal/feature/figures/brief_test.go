@@ -260,6 +260,30 @@ func TestDecisionsReturnUntilTheyEnd(t *testing.T) {
 	expect("", "")
 }
 
+func TestBriefOffersACardOnlyToWhoMayIssueIt(t *testing.T) {
+	t.Parallel()
+	b := apptest.New(t)
+	b.MustCreate("duty", "petition", "", map[string]any{"title": "欠薪", "channel": "visit", "class": "claim", "content": "欠薪",
+		"type": "0201", "village": fixture.Village, "petitioners/0/name": "李秀英"})
+	call(b, "路灯不亮", "phone")
+	b.Advance(8 * aWeek)
+	for who, want := range map[string]int{"duty": 1, "leader": 2} {
+		issued, late := 0, apptest.Call[figures.Brief](b, who, "getBrief", "", nil).Overdue.Items
+		for _, m := range late {
+			card := matter.Input{Inputs: map[string]any{"colour": "normal", "limit": "1wd"}}
+			_, err := b.Step(t.Context(), b.People[who], recordID(t, m.ID), "card", "", card)
+			if m.MaySupervise != (err == nil) {
+				t.Errorf("%s is offered a card on %+v: %v", who, m, err)
+			} else if err == nil {
+				issued++
+			}
+		}
+		if len(late) != 2 || issued != want {
+			t.Errorf("%s supervised %d of %+v", who, issued, late)
+		}
+	}
+}
+
 func TestRemarksStandInTheirBrief(t *testing.T) {
 	t.Parallel()
 	b := twoWeeks(t)

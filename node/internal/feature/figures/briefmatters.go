@@ -79,6 +79,9 @@ func (w *briefing) name(f lookup.Found, row api.RecordRow) (meeting.BriefMatter,
 	unit := cmp.Or(row.Unit, records.Turn(f.Record))
 	out := meeting.BriefMatter{ID: row.ID, Number: row.Number, Type: cmp.Or(row.TypeText, row.KindTitle), State: row.StateTitle,
 		Place: w.view.Policy.Name(row.Village), Unit: w.unitName(unit), Leader: w.leaderOf(f.Record, unit)}
+	if card, has := f.Def.Step(stepCard); has {
+		out.MaySupervise = w.view.Offers(f.Def, card, f.Record)
+	}
 	topics, err := w.app.Records.TopicsOf(f.Def, f.Record)
 	if err != nil {
 		return out, err

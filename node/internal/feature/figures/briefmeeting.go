@@ -26,7 +26,7 @@ var kinds embed.FS
 
 func init() { catalog.Bring(kinds) }
 
-const kindBrief, fieldRemarks = "brief", "remarks"
+const kindBrief, fieldRemarks, stepCard = "brief", "remarks", "card"
 
 // BriefRemarks are the director's own words on a period.
 type BriefRemarks struct {
@@ -141,7 +141,7 @@ func (b *Figures) decide(c *route.Call, in BriefDecision) (out BriefDecided, err
 		steps = append(steps, matter.PlannedStep{Step: "dispatch", Input: matter.Input{Inputs: map[string]any{"to": in.Unit}}})
 		out.Dispatched = true
 	}
-	steps = append(steps, matter.PlannedStep{Step: "card",
+	steps = append(steps, matter.PlannedStep{Step: stepCard,
 		Input: matter.Input{Note: text, Inputs: map[string]any{"colour": "normal", "limit": in.Limit}}})
 	event, err := b.app.Commands.DraftCreate(c.Caller.One(), matter.NewRecordID(), records.KindEvent, first, matter.Input{Fields: fields})
 	if err != nil {

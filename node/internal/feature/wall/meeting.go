@@ -45,7 +45,7 @@ func (v *wallView) forPassersBy(m *meeting.BriefMatter) error {
 	for name := range strings.FieldsFuncSeq(m.Leader, func(r rune) bool { return r == '、' }) {
 		leaders = append(leaders, v.named(name))
 	}
-	m.Leader = strings.Join(leaders, "、")
+	m.Leader, m.MaySupervise = strings.Join(leaders, "、"), false
 	id, err := envelope.ParseRecordID(m.ID)
 	if err != nil {
 		return err

@@ -56,4 +56,6 @@ type BriefMatter struct {
 	Demand string `json:"demand,omitempty"` // what its supervision asks for
 	State  string `json:"state"`
 	Tone   string `json:"tone,omitempty"` // bad if it is late, good if it is done
+	// MaySupervise is true if the reader may issue a card on it. That of a petition takes a leader or its own office.
+	MaySupervise bool `json:"may_supervise,omitempty"`
 }

@@ -46,11 +46,12 @@ const colours: Record<string, string> = { bad: 'red', good: 'green' }
             <td :class="colours[m.tone ?? '']">{{ m.state }}</td>
             <td v-if="decides" class="press">
               <button
-                type="button" class="btn" :aria-label="`${t('figure.supervise')} ${subject(m)}`"
+                v-if="m.may_supervise" type="button" class="btn" :aria-label="`${t('figure.supervise')} ${subject(m)}`"
                 @click="emit('decide', { matter: m.id, about: subject(m) })"
               >
                 {{ t('figure.supervise') }}
               </button>
+              <span v-else class="soft small">{{ t('brief.notYours') }}</span>
             </td>
           </tr>
         </tbody>

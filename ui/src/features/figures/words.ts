@@ -59,6 +59,7 @@ export const t = dictionary({
   'brief.leader': { zh: '责任领导', en: 'Responsible leader' },
   'brief.late': { zh: '超期', en: 'Overdue' },
   'brief.progress': { zh: '进展', en: 'Progress' },
+  'brief.notYours': { zh: '由领导督办', en: 'For a leader' },
   'brief.addDecision': { zh: '记下议定事项', en: 'Record a decision' },
   'brief.superviseOne': { zh: '督办：{what}', en: 'Supervise: {what}' },
   'brief.lookInto': { zh: '{what}问题反复出现，请查明原因，集中解决。', en: '{what} keeps coming back. Find the cause and deal with it.' },
