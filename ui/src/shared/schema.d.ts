@@ -7350,6 +7350,7 @@ export interface components {
             demand?: string;
             id: string;
             leader?: string;
+            may_supervise?: boolean;
             number?: string;
             place?: string;
             state: string;
