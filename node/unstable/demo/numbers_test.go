@@ -29,6 +29,9 @@ func printedNumbersFindTheirMatters(t *testing.T, dir string, clock *pastClock) 
 			page, err := n.Box.Records(t.Context(), c, q)
 			must(t, err)
 			for _, f := range page.Items {
+				if f.Record.Erased { // It has left the index.
+					continue
+				}
 				for _, number := range numbersOnPapers(t, n.Box, c, f.Record) {
 					forms[digits.ReplaceAllString(number, "0")]++
 					expectFound(t, n.Box, c, number, f.Record)
@@ -73,7 +76,7 @@ func expectFound(t *testing.T, box *service.Box, c service.Caller, number string
 	out, err := box.Search(t.Context(), c, service.SearchQuery{Text: number})
 	must(t, err)
 	if out.Alike || !slices.ContainsFunc(out.Items, func(h api.SearchHit) bool { return h.Row.ID == r.ID.String() }) {
-		t.Errorf("%s is printed for %s, and does not find it", number, r.Number)
+		t.Errorf("%s is printed for %s, which is %s, and finds %+v", number, r.Number, r.State, out)
 	}
 }
 
