@@ -3,6 +3,7 @@ import { readFileSync, writeFileSync } from 'node:fs'
 import { inflateRawSync } from 'node:zlib'
 import { accessible } from './accessible.mjs'
 import { acknowledgeAll, assert, person, settled, until } from './kit.mjs'
+import { assertLegible } from './legible.mjs'
 import { look, lookAtPrint, picture } from './picture.mjs'
 
 const button = (within, name) => within.getByRole('button', { name, exact: true })
@@ -51,6 +52,16 @@ export default async function ({ url, context, signIn, test }) {
     return wordText(file)
   }
 
+  let words = []
+  async function wallHas(some) {
+    await wall.bringToFront()
+    await until(`the wall has ${some.length} of the words`, async () => {
+      const text = await wallText(wall)
+      return words.filter((w) => text.includes(w)).length === some.length
+    })
+    await p.bringToFront()
+  }
+
   await test('the page, the Word file and the wall give the figures of their lists', async () => {
     await p.getByRole('heading', { name: /第\d+周/ }).waitFor()
     await wall.goto(`${url}/wall?layout=meeting`)
@@ -81,7 +92,7 @@ export default async function ({ url, context, signIn, test }) {
   await test('decisions and remarks stand in the brief, and on the wall once the desk has released them', async () => {
     const overdue = p.getByRole('region', { name: '超期事项' })
     const [title, demand, decision, remark] = [
-      bare(await overdue.locator('tbody a').first().innerText()), '周五前办结', '对全镇路灯检修一遍', '本周重点清理超期事项。',
+      bare(await overdue.locator('tbody tr:has(button) a').first().innerText()), '周五前办结', '对全镇路灯检修一遍', '本周重点清理超期事项。',
     ]
     await overdue.getByRole('button', { name: /^督办/ }).first().click()
     await p.getByLabel('会上的要求').fill(demand)
@@ -97,23 +108,21 @@ export default async function ({ url, context, signIn, test }) {
     await p.locator('dialog textarea').fill(remark)
     await button(p, '保存').click()
     await p.locator('.remarks', { hasText: remark }).waitFor()
-    const [words, paper] = [[title, demand, decision, remark], await word()]
+    const paper = await word()
+    words = [title, demand, decision, remark]
     assert(words.every((w) => paper.includes(w)), `the Word file lacks one of ${words}: ${paper}`)
-
-    async function wallHas(some) {
-      await wall.bringToFront()
-      await until(`the wall has ${some.length} of the words`, async () => {
-        const text = await wallText(wall)
-        return words.filter((w) => text.includes(w)).length === some.length
-      })
-      await p.bringToFront()
-    }
     await wallHas([])
     await button(p, '开会上墙').click()
     await wallHas(words)
     await wallText(wall, 'brief-wall')
     await p.evaluate(() => document.querySelector('#page h1').scrollIntoView())
     await picture(p, 'brief')
+  })
+
+  await test('the meeting layout is legible and full at every size', () =>
+    assertLegible({ url, context }, 'meeting', { layout: 'meeting', ready: '[data-page=brief]', pages: 2 }))
+
+  await test('the end of the meeting takes its words off the wall', async () => {
     await button(p, '散会').click()
     await wallHas([])
   })

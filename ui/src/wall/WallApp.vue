@@ -57,11 +57,11 @@ const isBrief = (p: Page) => p.panels.includes('brief')
 const lastWeek = useBrief(() => listed.value.some(isBrief))
 const brief = computed(() => lastWeek.value && briefPages(lastWeek.value))
 const inMeeting = () => data.screen?.layout === 'meeting'
-/** planned has the page of an emergency second while one runs, and the county's lines at the county alone. */
+/** planned has the page of an emergency second while one runs, or last in a meeting, and the county's lines at the county alone. */
 const planned = computed(() => {
   const all = listed.value.filter((p, _, pages) => p.id !== 'county' || county.value || pages.length === 1)
     .flatMap((p) => (isBrief(p) ? brief.value?.pages ?? [] : [p]))
-  if (data.incident && !previewed.value && !all.some((p) => p.id === 'incident')) all.splice(1, 0, incidentPage)
+  if (data.incident && !previewed.value && !all.some((p) => p.id === 'incident')) all.splice(inMeeting() ? all.length : 1, 0, incidentPage)
   return all
 })
 const panels = computed(() => Object.fromEntries(

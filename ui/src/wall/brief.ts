@@ -74,13 +74,13 @@ function text(title: string, paragraphs: string[]): Panel[] {
 }
 
 function parts(title: string, all: Brief['channels'], note: string): Panel[] {
-  return all.length ? [{ is: BriefParts, props: { title, note, parts: all }, fills: heading + 76 * Math.min(all.length, 6) }] : []
+  return all.length ? [{ is: BriefParts, props: { title, note, parts: all }, fills: heading + 76 * Math.min(all.length, 8) }] : []
 }
 
 function numbers(title: string, all: Brief['totals'], before: string): Panel[] {
   const named = all.map((f) =>
     ({ name: f.title, text: f.text, bad: f.code === 'overdue' && f.n > 0, below: f.before ? [`${before} ${f.before}`] : [] }))
-  return all.length ? [{ is: NumbersPanel, props: { title, numbers: named }, fills: heading + 110 * all.length }] : []
+  return all.length ? [{ is: NumbersPanel, props: { title, numbers: named }, fills: heading + 90 * all.length }] : []
 }
 
 /** briefPages gives the figures first, and then what the meeting speaks of. spare are the panels that may fill a short page. */

@@ -150,7 +150,7 @@ function around(p: Offer, size: Size, deep: number): Picture[] {
     while (columns.length < n) columns.splice(emergency ? 0 : n, 0, []) // What is done about an emergency stays on the right.
     for (const name of p.spare) {
       const [emptiest] = columns.filter((names) => names.length < deep).sort((a, b) => fills(a) - fills(b))
-      if (emptiest && fills(emptiest) < 0.75 * height) emptiest.push(name)
+      if (emptiest && fills(emptiest) < (p.id === 'brief' ? 0.6 : 0.75) * height) emptiest.push(name) // A meeting needs every row.
     }
     return columns
   }

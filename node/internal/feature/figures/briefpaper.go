@@ -62,7 +62,7 @@ func (b *Brief) blocks(most int) (out []printing.Block) {
 		add("各地情况", b.placesTable())
 	}
 	add(listTitle("超期事项", b.Overdue, most), table(b.Overdue, most, "超期"))
-	add("重点关注", paragraphs(b.difficultText(most), b.recurringText()))
+	add("重点关注", paragraphs(b.difficultText(max(most/3, leastPrinted)), b.recurringText()))
 	add(listTitle("督办落实", b.Supervised, most), table(b.Supervised, most, "进展"))
 	add("点评和下一步工作", paragraphs(strings.Split(b.Remarks, "\n")...))
 	if notes := b.notes(); notes != "" {
@@ -71,12 +71,12 @@ func (b *Brief) blocks(most int) (out []printing.Block) {
 	return out
 }
 
-// partsTable sets channels and topics side by side. It has two rows more than each list of matters, and sums up the last channels.
+// partsTable sets channels and topics side by side. It gives way to the lists of matters, and then sums up the last channels.
 func (b *Brief) partsTable(most int) []printing.Block {
 	if len(b.Channels) == 0 {
 		return nil
 	}
-	rows := min(max(len(b.Channels), len(b.Topics)), min(most, mostNamed)+2)
+	rows := min(max(len(b.Channels), len(b.Topics)), most/3+leastPrinted+2)
 	table := printing.Block{Kind: "grid", Rows: make([][]string, rows)}
 	add := func(title string, figures []BriefFigure) {
 		head := []string{title, "本期", b.Period.Before}

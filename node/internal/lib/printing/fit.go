@@ -24,6 +24,9 @@ type style struct {
 // typeSize gives the styles of a form's text, tables and small print.
 type typeSize struct{ text, table, small style }
 
+// bulletinSize has tables in 小五 with little space around their text. Only a bulletin is set in it.
+var bulletinSize = typeSize{style{size: 10.5, line: 15}, style{size: 9, line: 12}, style{size: 9, line: 13.5}}
+
 // typeSizes are 三号, 四号, 小四 and 五号. The last is used only if it brings a form onto one sheet.
 var typeSizes = []typeSize{
 	{style{size: 16, line: 28}, style{size: 12, line: 20}, style{size: 10.5, line: 15}},
@@ -62,7 +65,11 @@ func fit(f Form, m medium) (best fitted) {
 		return fitted{size, parts, paginate(setter{m, size, f.Cover}.form(f, parts), m.height)}
 	}
 	whole := partsOf(f, false)
-	for _, size := range typeSizes {
+	sizes := typeSizes
+	if f.Issued != "" {
+		sizes = append(slices.Clone(sizes[:len(sizes)-1]), bulletinSize)
+	}
+	for _, size := range sizes {
 		if one := set(size, whole); len(one.sheets) == 1 {
 			spare := int((m.height - heightOf(one.sheets[0])) / size.text.line)
 			f.Blocks = withRoomToWrite(f.Blocks, spare)

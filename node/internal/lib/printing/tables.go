@@ -123,7 +123,10 @@ type cell struct {
 
 // row gives a strip for each line of a table's row, so that a row that is higher than a sheet can go on over the next.
 func (s setter) row(cells []cell, in style) []strip {
-	columns, n := make([][]string, len(cells)), 1
+	columns, n, space := make([][]string, len(cells)), 1, float64(cellTop)
+	if s.typeSize == bulletinSize {
+		space = cellTop / 2.0
+	}
 	for i, c := range cells {
 		columns[i] = s.wrap(c.text, in.size, c.width-2*cellSide-cellBorder)
 		n = max(n, len(columns[i]))
@@ -132,10 +135,10 @@ func (s setter) row(cells []cell, in style) []strip {
 	for line := range out {
 		one, top, x := strip{height: in.line, keep: line+1 < n}, 0.0, 0.0
 		if line == 0 {
-			top, one.lines = cellTop+cellBorder, [][4]float64{{0, 0, typeWidth, 0}}
+			top, one.lines = space+cellBorder, [][4]float64{{0, 0, typeWidth, 0}}
 		}
 		if one.height += top; line+1 == n {
-			one.height += cellTop
+			one.height += space
 			one.lines = append(one.lines, [4]float64{0, one.height, typeWidth, one.height})
 		}
 		for i, c := range cells {
