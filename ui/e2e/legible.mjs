@@ -16,7 +16,8 @@ export const walls = [
 /** Runs in the browser. Turns to the next page, and returns what is wrong with it. */
 export async function measureNextPage({ geometry, font, alarms }) {
   window.dispatchEvent(new KeyboardEvent('keydown', { key: 'ArrowRight' }))
-  await new Promise((drawn) => requestAnimationFrame(() => requestAnimationFrame(drawn))) // Panels learn their size in the first frame.
+  // Panels learn their size in the first frame, and the tiles that replace a crowded map in the second.
+  for (let frame = 0; frame < 3; frame++) await new Promise(requestAnimationFrame)
   const all = (selector) => [...document.querySelectorAll(selector)]
   const screen = new DOMRect(0, 0, innerWidth, innerHeight)
   const slack = font / 16

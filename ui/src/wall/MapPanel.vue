@@ -10,6 +10,7 @@ import { t } from './i18n'
 import { feedKey } from './keys'
 import { short } from './labels'
 import { landOf, type Outlines, type Site } from './land'
+import MapGauges from './MapGauges.vue'
 import MapLand from './MapLand.vue'
 import MapTiles from './MapTiles.vue'
 import { glyphs, type Mark, type Shown } from './marks'
@@ -63,11 +64,11 @@ const land = computed(() => {
 const isDrawn = (code?: string) => !!land.value?.areas.some((a) => a.code === code)
 const tiles = computed(() => places.value.filter((p) => !isDrawn(p.code)))
 const tileMarks = computed(() => marks.value.filter((m) => !land.value || (!m.lng && !isDrawn(m.village))))
+const gauges = computed(() => tileMarks.value.filter((m) => m.reading))
+const room = computed(() => ({ width: box.value.width / unit.value, height: box.value.height / unit.value }))
 /** below is the height of the tiles below a map, in px. */
-const below = computed(() => {
-  const n = tiles.value.length + tileMarks.value.filter((m) => m.reading).length
-  return Math.min(box.value.height / 2, Math.ceil(n / Math.max(1, Math.floor(box.value.width / unit.value / 150))) * 84 * unit.value)
-})
+const below = computed(() =>
+  Math.min(room.value.height / 2, 84 * Math.ceil(tiles.value.length / Math.max(1, Math.floor(room.value.width / 150)))) * unit.value)
 const onMap = ref<string[]>([])
 const sorts = computed(() => Object.keys(glyphs).filter((sort) =>
   (land.value && onMap.value.includes(sort))
@@ -102,6 +103,7 @@ function pick(code: string) {
         @unnamed="unnamed = [...unnamed, ...$event]"
       />
       <MapTiles v-if="!land || below" :places="tiles" :marks="tileMarks" :style="land && { flex: `0 0 ${below}px` }" @pick="pick" />
+      <MapGauges v-if="gauges.length" :gauges="gauges" :room="room" />
     </div>
     <aside v-if="place" class="picked">
       <h3>{{ place.name }}</h3>

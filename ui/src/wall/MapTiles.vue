@@ -1,26 +1,20 @@
 <script setup lang="ts">
-// Places as tiles in the office's order, with the markers of what is there. Gauges follow on tiles of their own.
+// Places as tiles in the office's order, with the markers of what is there.
 import { computed } from 'vue'
 import { glyphs, type Mark, type Shown } from './marks'
-import { readingOf, widthOf } from './signs'
+import { widthOf } from './signs'
 import TileGrid from './TileGrid.vue'
 
 const props = defineProps<{ places: Shown[]; marks: Mark[] }>()
 defineEmits<{ pick: [string] }>()
-const items = computed(() => [
-  ...props.places.map((p) => ({
-    ...p, key: p.code, gauge: false, urgent: p.look === 'grave' || p.look === 'silent',
-    sorts: Object.keys(glyphs).filter((sort) => props.marks.some((m) => m.sort === sort && m.village === p.code)),
-  })),
-  ...props.marks.filter((m) => m.reading).map((m, i) => ({
-    key: `gauge ${i}`, gauge: true, urgent: m.warns, name: m.name ?? '', figure: readingOf(m), look: m.warns ? 'warns' : '',
-    fill: '', sorts: [],
-  })),
-])
+const items = computed(() => props.places.map((p) => ({
+  ...p, key: p.code, urgent: p.look === 'grave' || p.look === 'silent',
+  sorts: Object.keys(glyphs).filter((sort) => props.marks.some((m) => m.sort === sort && m.village === p.code)),
+})))
 const longest = 6 * 26 // units of a name; a longer one ends in an ellipsis
 const sizes = computed(() => {
-  const name = (x: (typeof items.value)[number]) => Math.min(x.gauge ? 4 * 26 : longest, widthOf(x.name, 26))
-  const figure = (x: (typeof items.value)[number]) => widthOf(x.figure, x.gauge || x.look === 'silent' ? 26 : 34) + 26 * x.sorts.length
+  const name = (x: (typeof items.value)[number]) => Math.min(longest, widthOf(x.name, 26))
+  const figure = (x: (typeof items.value)[number]) => widthOf(x.figure, x.look === 'silent' ? 26 : 34) + 26 * x.sorts.length
   return [
     { form: 'tall', width: Math.max(...items.value.flatMap((x) => [name(x), figure(x)])) + 20, height: 78 },
     { form: 'flat', width: Math.max(...items.value.map((x) => name(x) + figure(x))) + 30, height: 42 },
@@ -30,11 +24,8 @@ const sizes = computed(() => {
 
 <template>
   <TileGrid v-slot="{ item }" :items="items" :sizes="sizes">
-    <div
-      class="tile" :class="[item.look, item.gauge ? 'gauge' : 'area']" :style="{ '--shade': item.fill }"
-      @click="item.gauge || $emit('pick', item.key)"
-    >
-      <p :class="item.gauge ? 'reading' : ['label', item.look]">
+    <div class="tile area" :class="item.look" :style="{ '--shade': item.fill }" @click="$emit('pick', item.key)">
+      <p class="label" :class="item.look">
         <span class="typed">{{ item.name }}</span>
         <b v-if="item.figure || item.sorts.length" :class="{ none: item.figure === '0' }">
           {{ item.figure }}

@@ -39,7 +39,8 @@ export function useCare(calm: () => boolean) {
   const shift = ref(path[0])
   let errors: number[] = []
   let begun = 0
-  const fail = () => { errors.push(performance.now()) }
+  // A browser also reports as an error that it will tell a panel its size one frame later.
+  const fail = (e: Event) => { if (!(e as ErrorEvent).message?.startsWith('ResizeObserver loop')) errors.push(performance.now()) }
   const look = () => {
     const at = now()
     begun ||= at
