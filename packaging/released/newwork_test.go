@@ -41,6 +41,7 @@ func writeOn(t *testing.T, sample boxtest.Sample, dir, box string) {
 	if box == "lone" {
 		dispatchedEventHasItsMessage(t, duty, boxtest.Shown(t, server.URL))
 	}
+	briefHasOldWorkAndDecisions(t, duty)
 	if box != "county" { // which has no such desk
 		var callouts struct{ Waits bool }
 		if duty.Do(http.MethodGet, "/callouts", nil, &callouts); callouts.Waits != (sample.Level < 2) {
@@ -67,6 +68,21 @@ func dispatchedEventHasItsMessage(t *testing.T, duty *boxtest.Person, matters ma
 		return
 	}
 	t.Error("the sample lacks its dispatched event")
+}
+
+// briefHasOldWorkAndDecisions runs at the sample's own rules level, at which a decision needs nothing new.
+func briefHasOldWorkAndDecisions(t *testing.T, duty *boxtest.Person) {
+	duty.Do(http.MethodPost, "/brief/decisions", map[string]string{"text": "升级后的议定事项", "limit": "5wd"}, nil)
+	var brief struct {
+		Totals     []struct{ Now struct{ N int } }
+		Supervised struct{ Items []struct{ Title string } }
+	}
+	duty.Do(http.MethodGet, "/brief", nil, &brief)
+	decided := slices.ContainsFunc(brief.Supervised.Items, func(m struct{ Title string }) bool { return m.Title == "升级后的议定事项" })
+	const open, made = 2, 2 // the place of the open matters among the totals, and how many of them this test has made
+	if !decided || brief.Totals[open].Now.N <= made {
+		t.Errorf("the brief is %+v", brief)
+	}
 }
 
 func hasHolidays(p *boxtest.Person, year int) bool {
