@@ -76,17 +76,19 @@ export async function measureNextPage({ geometry, font, alarms }) {
   }
 
   // Text, pictures, tiles and the plots of charts fill a page, and so does a row from its first word to its last.
-  // Frames, backgrounds and a map's grid lines do not.
+  // A map is a plot too, as far as its outermost places: the distance between them is what it shows. Frames and backgrounds fill nothing.
   const page = document.querySelector('.page')
   const inked = things.filter((x) => x.node && some(x.rect))
-  const rows = all('.list li, .bars li, .rows li, .person').map((row) => inked.filter((x) => row.contains(x.node)).map((x) => x.rect))
+  const rows = all('.list li, .bars li, .rows li, .person, .counts p')
+    .map((row) => inked.filter((x) => row.contains(x.node)).map((x) => x.rect))
   const around = (rects) => ({
     left: Math.min(...rects.map((r) => r.left)), top: Math.min(...rects.map((r) => r.top)),
     right: Math.max(...rects.map((r) => r.right)), bottom: Math.max(...rects.map((r) => r.bottom)),
   })
-  const drawn = all('.page img, .base, .tile, .land .area, .chart, .rings svg, .stages svg')
+  const drawn = all('.page img, .base, .tile, .chart, .rings svg, .stages svg')
     .map((x) => visible(x.getBoundingClientRect(), x)).filter(some)
-  const filled = [...rows.filter((row) => row.length), ...[...inked.map((x) => x.rect), ...drawn].map((r) => [r])].map(around)
+  const spans = [...rows, all('.land .area').map((place) => place.getBoundingClientRect())].filter((rects) => rects.length)
+  const filled = [...spans, ...[...inked.map((x) => x.rect), ...drawn].map((r) => [r])].map(around)
   return { page: page.dataset.page, faults, filled, top: page.getBoundingClientRect().top }
 }
 

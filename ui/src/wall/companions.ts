@@ -12,7 +12,7 @@ const forStaff: Record<string, string[]> = {
   county: ['places', 'rates', 'live', 'overdue', 'types', 'events', 'profile'],
 }
 const forKinds = ['figures', 'trend', 'types', 'states', 'outcomes', 'overdue', 'rates', 'profile']
-/** forVisitors say nothing of deadlines or of the stage that a matter is at. */
+/** forVisitors say nothing of overdue matters, or of the stage that a matter is at. */
 const forVisitors: Record<string, string[]> = {
   profile: ['events', 'disputes', 'rates', 'trend'],
   mediation: ['results', 'events', 'profile', 'year', 'months', 'rates'],

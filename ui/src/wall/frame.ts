@@ -167,7 +167,7 @@ function around(p: Offer, size: Size, deep: number): Picture[] {
     }
     const middle = [main, ...under]
     const all = large ? [...columns.slice(0, columns.length >> 1), middle, ...columns.slice(columns.length >> 1)] : columns
-    const wide = emergency ? 42 : 34 + 22 * sides(size) + 22 * (room - columns.length)
+    const wide = emergency ? (shares ? 40 : 46) : 34 + 22 * sides(size) + 22 * (room - columns.length)
     return {
       id: p.id,
       rows: 'minmax(0, 1fr)',

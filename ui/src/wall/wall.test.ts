@@ -41,7 +41,7 @@ describe('frame', () => {
     expect(columnsOf(1920, offer(page, ['map', 'hours']))).toEqual([['figures rates', 'live duty']])
     expect(columnsOf(1920, offer(page, page.panels, ['trend']), offer({ id: 'week', panels: ['week'] }, [], ['trend']))).toEqual([['week']])
   })
-  it('offers visitors nothing about deadlines, stages or staff', () => {
+  it('offers visitors nothing about overdue matters, stages or staff', () => {
     const offered = ['overview', 'profile', 'mediation', 'week', 'cards', 'petition'].flatMap((id) => companionsOf(id, true, true))
     expect(offered.filter((name) => ['overdue', 'states', 'live', 'figures', 'cards', 'duty', 'places'].includes(name))).toEqual([])
   })
