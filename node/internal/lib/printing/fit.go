@@ -35,6 +35,9 @@ var typeSizes = []typeSize{
 	{style{size: 10.5, line: 15}, style{size: 10.5, line: 15}, style{size: 9, line: 13.5}},
 }
 
+// manySheets is a length from which smaller type always saves sheets, so that the sizes need not be tried.
+const manySheets = 20
+
 // medium describes where a form is printed.
 type medium struct {
 	advance func(rune) float64 // the width of a character as a share of the type size
@@ -70,7 +73,11 @@ func fit(f Form, m medium) (best fitted) {
 		sizes = append(slices.Clone(sizes[:len(sizes)-1]), bulletinSize)
 	}
 	for _, size := range sizes {
-		if one := set(size, whole); len(one.sheets) == 1 {
+		one := set(size, whole)
+		if len(one.sheets) > manySheets {
+			return set(typeSizes[len(typeSizes)-2], partsOf(f, true))
+		}
+		if len(one.sheets) == 1 {
 			spare := int((m.height - heightOf(one.sheets[0])) / size.text.line)
 			f.Blocks = withRoomToWrite(f.Blocks, spare)
 			return set(size, partsOf(f, false))
@@ -222,7 +229,7 @@ func paginate(strips []strip, height float64) [][]strip {
 	sheets, used := [][]strip{nil}, 0.0
 	for len(strips) > 0 {
 		n, need := 1, strips[0].height
-		for ; n < len(strips) && strips[n-1].keep; n++ {
+		for ; n < len(strips) && strips[n-1].keep && need <= height; n++ {
 			need += strips[n].height
 		}
 		head := strips[0].head

@@ -135,3 +135,11 @@ func TestWideFiguresAreSplitWithoutLoss(t *testing.T) {
 		t.Errorf("%+v", parts)
 	}
 }
+
+func TestAVeryLongFormIsSetInSmallTypeAndLosesNoRow(t *testing.T) {
+	t.Parallel()
+	got := fit(agreement([]string{"款"}, 2, 2000), inBrowser)
+	if rows := strings.Count(textOf(slices.Concat(got.sheets...)), "款500元"); rows != 2000 || got.text.size != 12 {
+		t.Errorf("%d rows are set at %v pt", rows, got.text.size)
+	}
+}
