@@ -1,9 +1,13 @@
 package main
 
 import (
+	"bytes"
+	"crypto/rand"
 	"encoding/json"
 	"errors"
 	"fmt"
+	"image"
+	"image/jpeg"
 	"maps"
 	"net/http"
 	"net/url"
@@ -11,6 +15,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/fengqiao/fengqiao/node/api"
 	"github.com/fengqiao/fengqiao/node/unstable/demo"
 )
 
@@ -35,7 +40,7 @@ var postedReads = map[string][]string{
 	"/lists/matters": {`{"filter":{"open":"true"}}`, `{"filter":{"open":"false"},"quick":true}`, `{"filter":{}}`,
 		`{"filter":{"open":"true"},"sort":"due"}`, `{"filter":{"q":"路灯"}}`},
 	"/lists/counts":              {`{"filters":[{"topic":"disputes","open":"true"},{"clock":"overdue","open":"true"}]}`},
-	"/lists/export":              {`{"title":"清单","query":{"filter":{}}}`},
+	"/lists/export":              {`{"title":"清单","query":{"filter":{"open":"true"}}}`},
 	"/search":                    {`{"q":"路灯"}`},
 	"/similar":                   {draftEvent},
 	"/registers/proposals/draft": {draftEvent},
@@ -78,7 +83,8 @@ func explore(p *process, roles []string, seed jobSeed) (*explorer, error) {
 		"register": {"site", "force"},
 		"table":    {"places"},
 		"column":   {"received"},
-		"set":      {"matters"},
+		"set":      {"events"},
+		"figure":   {"reported", "open"},
 		"resource": {"requests.json"},
 		"step":     {"dispatch"},
 		"input":    {"to"},
@@ -110,9 +116,29 @@ func (x *explorer) findRecords() error {
 			x.records = append(x.records, x.harvest("/records?limit=1&town=all&"+which+"&kind="+kind, "id", "items")...)
 		}
 	}
-	var created struct{ ID string }
+	var created api.Registered
 	err := x.ask("duty", "/records", json.RawMessage(`{"kind":"event","step":"register","fields":{"title":"测量用事项","type":"01"}}`), &created)
 	x.noted, x.samples["record"], x.samples["entry"] = created.ID, x.records, x.records
+	if x.samples["since"] = []string{created.Version}; err != nil {
+		return err
+	}
+	return x.attachPicture()
+}
+
+// attachPicture gives the registered event a photo of 12 megapixels.
+func (x *explorer) attachPicture() error {
+	var photo bytes.Buffer
+	if err := jpeg.Encode(&photo, image.NewGray(image.Rect(0, 0, 4000, 3000)), nil); err != nil {
+		return err
+	}
+	r, err := http.NewRequest(http.MethodPut, x.url+"/api/v1/records/"+x.noted+"/files?name=photo.jpg", &photo)
+	if err != nil {
+		return err
+	}
+	x.staff["duty"].show(r)
+	r.Header.Set("Idempotency-Key", rand.Text())
+	r.Header.Set("Content-Type", "application/octet-stream")
+	_, err = call(x.http, r, http.StatusOK)
 	return err
 }
 
@@ -171,7 +197,7 @@ func (x *explorer) fillPath(path string) (filled []string) {
 	case name != "id":
 		values = x.harvest(before[:last], name, before[last+1:])
 	case before == "/records":
-		values = x.records
+		values = append(slices.Clone(x.records), x.noted)
 	default:
 		values = slices.Concat(x.harvest(before, name, "items"), x.records)
 	}
@@ -191,7 +217,7 @@ func (x *explorer) addresses(path string, op operation) (all []string, err error
 		values := slices.Concat(slices.DeleteFunc(p.Schema.Enum, func(v string) bool { return v == "" }), x.samples[p.Name])
 		switch {
 		case p.In != "query":
-		case p.Required:
+		case p.Required, p.Name == "figure":
 			var with []string
 			for _, base := range bases {
 				for _, value := range values {

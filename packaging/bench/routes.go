@@ -52,8 +52,8 @@ func measureRoutes(ctx context.Context, o options) error {
 			if err := errors.Join(settle(ctx, town), settle(ctx, centre)); err != nil {
 				return err
 			}
-			below, err1 := costsOf(ctx, o, town, townshipRoles, seed)
-			above, err2 := costsOf(ctx, o, centre, countyRoles, seed)
+			above, err1 := costsOf(ctx, o, centre, countyRoles, seed) // It comes first, or it would find the township's many notes.
+			below, err2 := costsOf(ctx, o, town, townshipRoles, seed)
 			township, county = append(township, below), append(county, above)
 			return errors.Join(err1, err2)
 		})

@@ -94,5 +94,6 @@ func settle(ctx context.Context, p *process) error {
 	if err != nil {
 		return err
 	}
-	return errors.Join(c.awaitBackground(ctx), c.caughtUp(ctx), p.quiet(ctx))
+	c.http.Timeout = longestJob // After an upgrade, the leader's page waits for its figures.
+	return errors.Join(until(ctx, time.Second, c.figuresCounted), c.caughtUp(ctx), p.quiet(ctx))
 }

@@ -104,15 +104,6 @@ func (f *fengqiao) noteFinished(done map[string]bool, tell func(name string)) er
 	return nil
 }
 
-// awaitBackground returns when the box has nothing left to derive.
-func (f *fengqiao) awaitBackground(ctx context.Context) error {
-	for done := map[string]bool{}; ; time.Sleep(time.Second) {
-		if err := errors.Join(ctx.Err(), f.noteFinished(done, func(string) {})); err != nil || len(done) == len(backgroundWork) {
-			return err
-		}
-	}
-}
-
 func jobsRan(names ...string) func(*fengqiao) (bool, error) {
 	return func(f *fengqiao) (bool, error) {
 		r, err := http.NewRequest(http.MethodGet, f.url+"/metrics", nil)
