@@ -52,12 +52,11 @@ func TestTheDeskReadsNoImportedMatter(t *testing.T) {
 	b := apptest.New(t)
 	b.StartShift("duty")
 	settle(b, registered(b))
-	bring := func(n int) {
-		b.ImportTwoRows("event", fmt.Sprintf("事件名称,事件大类,办理状态,登记时间\n路灯%d,民生服务,已办结,2023-03-01 10:00\n"+
-			"井盖%[1]d,民生服务,已办结,2023-03-02 10:00\n", n))
+	bring := func() {
+		b.ImportTwoRows("event", "事件名称,事件大类,办理状态,登记时间\n路灯,民生服务,已办结,2023-03-01 10:00\n井盖,民生服务,已办结,2023-03-02 10:00\n")
 		b.RunUntilIdle()
 	}
-	b.ExpectSameReads("duty", map[string]string{"getShiftSummary": "", "getSituation": "", "getTimeline": "", "getKnew": ""}, func() { bring(1) })
+	b.ExpectSameReads("duty", map[string]string{"getShiftSummary": "", "getSituation": "", "getTimeline": "", "getKnew": ""}, bring)
 	if got := apptest.Call[duty.ShiftSummary](b, "duty", "getShiftSummary", "", nil); got.Received != 1 || got.Closed != 1 {
 		t.Errorf("the summary is %+v", got)
 	}

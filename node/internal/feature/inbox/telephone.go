@@ -53,15 +53,18 @@ func (m *reader) telephoneRow(f lookup.Found) view.InboxRow {
 	if told {
 		row.Progress = m.view.Say("等单位回话", "Awaiting its call")
 	}
+	plain := row.Action.Title
 	row.Fill = func(row *view.InboxRow) error {
+		action, offered := m.forUnit(f, "resolve")
+		if !offered && next != nil {
+			action, offered = m.take(next), true
+		}
+		if offered && row.Action.Title == plain { // A row for an unread reply keeps its own button.
+			row.Action, row.Action.Record = action, row.Record.ID
+		}
 		progress, err := task.Standing.Of(m.app)(m.view, f)
 		row.Progress = cmp.Or(progress, row.Progress)
 		return err
-	}
-	if action, offered := m.forUnit(f, "resolve"); offered {
-		row.Action = action
-	} else if next != nil {
-		row.Action = m.take(next)
 	}
 	return row
 }

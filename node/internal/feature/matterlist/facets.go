@@ -68,18 +68,21 @@ func (l *listFacets) add(v *view.Viewer, f lookup.Found) error {
 // byCode sums up the facets of a search. It counts a withheld matter only by what its row shows.
 func (l *listFacets) byCode() facets.Counts {
 	counts := facets.NewCounts()
-	for facet, name := range facets.Names {
-		count := func(matters map[unique.Handle[traits]]int) {
-			for t, n := range matters {
-				for code := range strings.SplitSeq(t.Value().codes[facet], codeSeparator) {
-					counts[facet][code] += n
-				}
+	count := func(t traits, n int, withheld bool) {
+		for facet, codes := range t.codes {
+			if codes == "" || withheld && !slices.Contains(shownOfWithheld, facets.Names[facet]) {
+				continue
+			}
+			for code := range strings.SplitSeq(codes, codeSeparator) {
+				counts[facet][code] += n
 			}
 		}
-		if count(l.shown); slices.Contains(shownOfWithheld, name) {
-			count(l.withheld)
-		}
-		delete(counts[facet], "")
+	}
+	for t, n := range l.shown {
+		count(t.Value(), n, false)
+	}
+	for t, n := range l.withheld {
+		count(t.Value(), n, true)
 	}
 	return counts
 }
