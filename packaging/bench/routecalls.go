@@ -8,6 +8,7 @@ import (
 	"fmt"
 	"image"
 	"image/jpeg"
+	"io"
 	"maps"
 	"net/http"
 	"net/url"
@@ -92,13 +93,23 @@ func explore(p *process, roles []string, seed jobSeed) (*explorer, error) {
 	return x, errors.Join(x.connectSystem(), x.findRecords())
 }
 
-// connectSystem gives the role "system" a key with which another system may read.
+// connectSystem gives the role "system" a key with which another system may read, and has a leader agree.
 func (x *explorer) connectSystem() error {
-	var made struct{ Key string }
+	var made struct{ ID, Key string }
 	err := x.ask("sysadmin", "/systems", map[string]any{"name": "测量用系统", "may": []string{"calendars", "datasets"}, "sets": x.samples["set"],
 		"pace": 6000, "until": time.Now().AddDate(0, 1, 0).Format(time.DateOnly)}, &made)
-	x.staff["system"] = desk{key: made.Key}
-	return err
+	var systems struct {
+		Items []struct{ ID, Version string }
+	}
+	if err == nil {
+		err = x.ask("leader", "/systems", nil, &systems)
+	}
+	for _, s := range systems.Items {
+		if x.staff["system"] = (desk{key: made.Key}); s.ID == made.ID {
+			return x.put("leader", "/systems/"+s.ID+"/approval", "application/json", strings.NewReader(`{"agreed":true,"seen":"`+s.Version+`"}`))
+		}
+	}
+	return errors.Join(err, errors.New("the leader is not asked about the new system"))
 }
 
 // findRecords notes an open and the newest record of each kind, and registers an event.
@@ -131,13 +142,17 @@ func (x *explorer) attachPicture() error {
 	if err := jpeg.Encode(&photo, image.NewGray(image.Rect(0, 0, 4000, 3000)), nil); err != nil {
 		return err
 	}
-	r, err := http.NewRequest(http.MethodPut, x.url+"/api/v1/records/"+x.noted+"/files?name=photo.jpg", &photo)
+	return x.put("duty", "/records/"+x.noted+"/files?name=photo.jpg", "application/octet-stream", &photo)
+}
+
+func (x *explorer) put(who, path, media string, body io.Reader) error {
+	r, err := http.NewRequest(http.MethodPut, x.url+"/api/v1"+path, body)
 	if err != nil {
 		return err
 	}
-	x.staff["duty"].show(r)
+	x.staff[who].show(r)
 	r.Header.Set("Idempotency-Key", rand.Text())
-	r.Header.Set("Content-Type", "application/octet-stream")
+	r.Header.Set("Content-Type", media)
 	_, err = call(x.http, r, http.StatusOK)
 	return err
 }

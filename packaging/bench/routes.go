@@ -93,7 +93,7 @@ func costsOf(ctx context.Context, o options, p *process, roles []string, seed jo
 				return nil, err
 			}
 			c := costs[route]
-			fmt.Fprintf(os.Stderr, "%s at %d: %.1f ms, %d kB, %s %s%s\n", p.url, seed.Records, ms(c.usual), c.bytes/1000, c.who, cmp.Or(c.path, route), c.body)
+			fmt.Fprintf(os.Stderr, "%s at %d: %.1f ms, %s %s%s\n", p.url, seed.Records, ms(c.usual), c.who, cmp.Or(c.path, route), c.body)
 		}
 	}
 	return costs, nil
