@@ -289,7 +289,6 @@ bench-search: bin/benchsearch ## search beside Lucene (SIZES="10000 100000"); fi
 		others=lucene; [ $$n -gt 100000 ] || others="lucene sqlite postgresql xapian"; \
 		bin/benchsearch -dir $(BENCH)/search -records $$n -peers "$$others" || exit 1; \
 	done
-	bin/benchsearch -dir $(BENCH)/search -report search
 
 # a folder with a Python that has onnxruntime; micromamba makes it from conda-forge
 ONNXRUNTIME ?= tmp/onnxruntime

@@ -21,19 +21,16 @@ import (
 )
 
 func main() {
-	dir := flag.String("dir", "tmp/bench/search", "where records, indexes and results are kept; a second run uses them again")
+	dir := flag.String("dir", "tmp/bench/search", "where records and indexes are kept; a second run uses them again")
 	count := flag.Int("records", 10_000, "how many")
 	judged := flag.String("judged", "", "directory of questions whose answers are known, to rate the ranking instead")
 	alike := flag.String("alike", "", "the same directory, to rate similar texts by their common answers instead")
 	cases := flag.String("cases", "", "directory of the same form whose questions are documents and whose answers are the cases like them")
-	report := flag.String("report", "", "directory for table and plot of the results kept, to measure nothing")
 	peers := flag.String("peers", "lucene", "which others to measure beside: lucene, sqlite, postgresql, xapian")
 	flag.Parse()
 	with := strings.FieldsFunc(*peers, func(r rune) bool { return r == ',' || r == ' ' })
 	var err error
 	switch {
-	case *report != "":
-		err = write(*report, filepath.Join(*dir, resultsFile))
 	case *judged != "":
 		err = rank(filepath.Join(*dir, "judged"), *judged, with, questionsOf)
 	case *alike != "":
@@ -82,7 +79,8 @@ func measure(dir string, count int, peers []string) error {
 		if err != nil {
 			return err
 		}
-		return keep(filepath.Join(dir, resultsFile), count, all, rows)
+		report(count, all, rows)
+		return nil
 	})
 }
 
