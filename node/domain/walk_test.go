@@ -357,7 +357,7 @@ var walks = map[string]func(testing.TB, *world) *walker{
 	"event": walkEvent, "mediation": walkMediation, "mediation oral": walkOral, "mediation failed": walkFailed,
 	"petition": walkPetition, "hazard": walkHazard, "notice": walkNotice, "shift": walkShift, "duty log": walkDutyLog, "report": walkReport,
 	"figure_set": walkFigures, "assessment": walkAssessment, "assessment_entry": walkPledge, "reward_list": walkRewards,
-	"incident": walkIncident, "errand": walkErrand,
+	"incident": walkIncident, "errand": walkErrand, "brief": walkBrief,
 	"alarm": walkAlarm, "import": walkImport, "account": walkAccount, "organisation": walkOrganisation, "calendar": walkCalendar,
 	"definition": walkDefinition, "outline": walkOutline, "case_archive": walkArchive, "window": walkWindow, "plan": walkPlan,
 	"system": func(t testing.TB, w *world) *walker {
@@ -560,6 +560,11 @@ func walkReport(t testing.TB, w *world) *walker {
 	k.refused(envelope.Invalid, domain.ReasonCondition, "sign", leader, open{"_figures": "00"}) // nothing is said of what comes next
 	k.do("write", duty, nil, "reasons", "measures").do("sign", leader, open{"_figures": "00"}).in("signed", "")
 	return k.do("reopen", leader, nil, "_note").in("draft", "")
+}
+
+func walkBrief(t testing.TB, w *world) *walker {
+	k := walk(t, w, "brief").do("begin", box, open{"from": "2026-03-02", "to": "2026-03-08"})
+	return k.refused(envelope.Unauthorised, domain.ReasonPermission, "write", officer, nil, "remarks").do("write", leader, nil, "remarks")
 }
 
 // TestWalks: every kind works, folding twice gives the same bytes, and

@@ -34,7 +34,7 @@ func TestMeetingsInHistories(t *testing.T) {
 	for _, history := range []string{
 		"a.duty meeting.decide m1; meeting remark a.leader; time pass 192h; meeting remark a.duty; office finish m1",
 		"a.leader meeting.decide m1; time pass 192h; meeting remark a.duty; a.duty amend m1 restricted=minor",
-		"line cut A; a.duty meeting.decide m1; meeting remark a.duty; meeting remark c.duty; line heal all; c.officer recall m1 to=B",
+		"line cut A; a.duty meeting.decide m1; meeting remark a.duty; meeting remark c.leader; line heal all; c.officer recall m1 to=B",
 	} {
 		if o := replay(t, parse(t, history), routes); len(o.failures) > 0 || len(o.skipped) > 0 {
 			t.Errorf("%s\nfailures: %v\nimpossible: %v %s", history, o.failures, o.skipped, o.refusal)
