@@ -80,9 +80,7 @@ func startFengqiao(ctx context.Context, o options, dir string) (*process, error)
 }
 
 // signIn signs the demo's duty officer in, once for each client.
-func signIn(p *process, clients int) (*fengqiao, error) { return signInAs(p, "duty", clients) }
-
-func signInAs(p *process, username string, clients int) (*fengqiao, error) {
+func signIn(p *process, clients int) (*fengqiao, error) {
 	f := &fengqiao{process: p, http: client(clients)}
 	jar, err := cookiejar.New(nil)
 	if err != nil {
@@ -90,7 +88,7 @@ func signInAs(p *process, username string, clients int) (*fengqiao, error) {
 	}
 	f.http.Jar = jar // the box knows the browser after the first time
 	for range clients {
-		d, err := f.openDesk(username)
+		d, err := f.openDesk("duty")
 		if err != nil {
 			return nil, err
 		}
