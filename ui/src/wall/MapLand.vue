@@ -77,8 +77,9 @@ watch([box, size, geometry, credit], () => {
   fixed.value = [...bezelsOf(element.value!), ...lines]
 }, { flush: 'post' })
 
-/** turn is the order in which signs choose: places in trouble and gauges that warn, other names, urgent matters, the rest. */
-const turn = (s: Sign) => (s.alarm && s.text ? 0 : s.sort === 'name' ? 1 : s.alarm ? 2 : 3)
+/** turn is the order in which signs choose: places in trouble and gauges that warn, urgent matters, other names, the rest.
+ *  Plates would leave urgent matters no room, and finding it anew on the whole map is slow. */
+const turn = (s: Sign) => (s.alarm && s.text ? 0 : s.alarm ? 1 : s.sort === 'name' ? 2 : 3)
 const signs = computed(() => placed([
   ...areas.value.map((a) => nameSign(px(a.middle), a, !a.path)),
   ...located.value.map((m) => markSign(m.site, m.mark, m.exact)),
