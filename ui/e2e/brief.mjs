@@ -73,7 +73,7 @@ export default async function ({ url, context, signIn, test }) {
     for (const title of ['新增', '办结', '在办', '超期在办']) {
       const tile = p.locator('.tile').filter({ has: p.getByText(title, { exact: true }) })
       const n = await listed(p, tile)
-      assert(n === Number(await tile.locator('b').innerText()) && shown.includes(title + n), `${title} lists ${n}: ${shown}`)
+      assert(n === Number(await tile.locator('b').innerText()) && shown.includes(title.slice(0, 2) + n), `${title} lists ${n}: ${shown}`)
       assert(new RegExp(`${title.slice(0, 2)}(事项)?${n}件`).test(paper), `${title} lists ${n}: ${paper}`)
     }
     const rows = await p.locator('table.figures tbody tr').all()
@@ -106,6 +106,9 @@ export default async function ({ url, context, signIn, test }) {
     await p.locator('tr', { hasText: decision }).getByText(/前答复/).waitFor()
     await button(p, '写点评').click()
     await p.locator('dialog textarea').fill(remark)
+    await p.keyboard.press('Escape') // The words are still there afterwards.
+    await button(p, '写点评').click()
+    await until('the remarks are kept', async () => (await p.locator('dialog textarea').inputValue()) === remark)
     await button(p, '保存').click()
     await p.locator('.remarks', { hasText: remark }).waitFor()
     const paper = await word()

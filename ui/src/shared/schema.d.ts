@@ -7314,6 +7314,7 @@ export interface components {
         Brief: {
             channels: components["schemas"]["BriefFigure"][];
             difficult: components["schemas"]["BriefList"];
+            earlier_remarks: string;
             overdue: components["schemas"]["BriefList"];
             own: boolean;
             period: components["schemas"]["BriefPeriod"];
@@ -7347,6 +7348,7 @@ export interface components {
             total: number;
         };
         BriefMatter: {
+            answer?: string;
             demand?: string;
             id: string;
             leader?: string;
@@ -11332,6 +11334,7 @@ export interface components {
             difficult: components["schemas"]["BriefList"];
             overdue: components["schemas"]["BriefList"];
             period: string;
+            places: components["schemas"]["WallBriefFigure"][];
             rates: components["schemas"]["WallBriefFigure"][];
             recurring: components["schemas"]["WallBriefFigure"][];
             remarks: string;

@@ -13,6 +13,7 @@ const colours: Record<string, string> = { bad: 'red', good: 'green' }
       <li v-for="m in items" :key="m.id">
         <b class="typed subject">{{ subjectOf(m) }}</b>
         <span v-if="m.demand" class="typed demand">{{ m.demand }}</span>
+        <span v-if="m.answer" class="typed demand answer">{{ m.answer }}</span>
         <p><span class="soft">{{ ownersOf(m) }}</span><em :class="colours[m.tone ?? '']">{{ m.state }}</em></p>
       </li>
     </ul>

@@ -21,7 +21,8 @@ const stages = computed(() => {
 })
 const after = computed(() => {
   const [confirmed, rate, sum] = figures.value.slice(3)
-  return [...shares([rate]), ...amount(sum), ...(confirmed.n ? [{ name: confirmed.title, text: atLeast(confirmed), unit: '' }] : [])]
+  const success = shares([rate]).map((s) => (s.text.endsWith('%') ? { ...s, name: `${s.name} ${rate.n}/${rate.of}` } : s))
+  return [...success, ...amount(sum), ...(confirmed.n ? [{ name: confirmed.title, text: atLeast(confirmed), unit: '' }] : [])]
 })
 </script>
 

@@ -11,7 +11,7 @@ import { followCameras } from './cameras'
 import { isNight, lightAt, sweeps, useCare } from './care'
 import { companionsOf } from './companions'
 import { useBeat, useFeed, useOutlines, type Snapshot, type WallRunning } from './feed'
-import { geometry, none, size, squeezed, useFrame, type Page } from './frame'
+import { geometry, none, size, squeezed, unit, useFrame, type Page } from './frame'
 import { t } from './i18n'
 import { feedKey } from './keys'
 import PageView from './PageView.vue'
@@ -55,7 +55,10 @@ followCameras(() => (data.incident?.title ? data.incident.id : undefined))
 const listed = computed(() => (previewed.value ? [previewed.value] : data.screen?.pages ?? []))
 const isBrief = (p: Page) => p.panels.includes('brief')
 const lastWeek = useBrief(() => listed.value.some(isBrief))
-const brief = computed(() => lastWeek.value && briefPages(lastWeek.value))
+const bands = useBox(useTemplateRef('lines'))
+/** The brief has more pages while bands take much room, so that none of its rows is lost. */
+const columnHeight = computed(() => Math.max(500, Math.min(800, (size.value.height - bands.value.height) / unit.value - 60)))
+const brief = computed(() => lastWeek.value && briefPages(lastWeek.value, columnHeight.value))
 const inMeeting = () => data.screen?.layout === 'meeting'
 /** planned has the page of an emergency second while one runs, or last in a meeting, and the county's lines at the county alone. */
 const planned = computed(() => {
@@ -74,7 +77,6 @@ const frame = useFrame(() => (data.screen ? planned.value : []).map((p) => ({
 })))
 const centre = computed(() => data.title?.name || (data.of_name ? t('wall.centre', { name: data.of_name }) : ''))
 const emblem = computed(() => data.title?.emblem && `/api/v1/wall/emblem?v=${data.title.emblem}`)
-const bands = useBox(useTemplateRef('lines'))
 const rotation = useRotation(() => ({ held: alarms.value.length > 0,
   seconds: inMeeting() ? Infinity : data.screen?.seconds ?? 30, count: frame.value.sheets.length }))
 // A changed layout begins with its first page, not at the position that the old one had reached.

@@ -8,8 +8,9 @@ import type { Snapshot } from './net'
 import { fontFor, type Geometry } from './sight'
 
 export type Page = Snapshot['screen']['pages'][number]
-/** Offer is a page with the panels that may join it, and the units of height that each panel fills. One that fills none is skipped. */
-export interface Offer extends Page { spare: string[]; fills(panel: string): number }
+/** Offer is a page with the panels that may join it, and the units of height that each panel fills. One that fills none is skipped.
+ *  fewest is how many columns its own panels need. */
+export interface Offer extends Page { spare: string[]; fewest?: number; fills(panel: string): number }
 /** Cell is a part of the picture that no bezel crosses, the map's apart:
  *  what stands on top over its whole width, and columns of panels. Its place
  *  and extent count tracks of the grid. */
@@ -156,7 +157,7 @@ function around(p: Offer, size: Size, deep: number): Picture[] {
   }
   const cell = (x: number, y: number, columns: string[][], on: string[] = []): Cell => ({ x, y, w: 1, h: 1, top: on, columns })
   return chunks(large ? rest.filter((n) => !under.includes(n)) : p.panels, room * deep).map((own) => {
-    const fewest = Math.max(1, Math.ceil(own.length / deep))
+    const fewest = Math.max(1, Math.ceil(own.length / deep), Math.min(room, p.fewest ?? 1))
     const ways = Array.from({ length: room - fewest + 1 }, (_, i) => filled(own, room - i))
     const full = ways.find((columns) => columns.every((names) => fills(names) > 0.65 * height))
     const columns = full ?? ways[ways.length - 1]

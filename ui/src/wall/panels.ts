@@ -86,7 +86,7 @@ export function panelsOf(data: Snapshot, page: string, onOpen: (code: string) =>
     ], 100, missing),
     months: { is: MonthsPanel, fills: when(worked(year?.trend), 300) },
     results: numbers('results', t('wall.results.title'),
-      shares([figure('in_village')?.n ? figure('in_village') : undefined, figure('mediation_success'), figure('satisfaction')]), 140),
+      shares([figure('mediation_success'), figure('satisfaction'), figure('in_village')?.n ? figure('in_village') : undefined]), 140),
     events: bars(t('wall.year.events'), year?.events),
     disputes: bars(t('wall.year.disputes'), year?.disputes),
     flow: { is: FlowPanel, fills: when(figure('dispute_new')?.n, 800) },

@@ -2,6 +2,7 @@ package figures
 
 import (
 	"cmp"
+	"errors"
 	"slices"
 
 	"github.com/fengqiao/fengqiao/node/domain"
@@ -31,9 +32,11 @@ type Brief struct {
 	Overdue    meeting.BriefList `json:"overdue"`
 	Difficult  meeting.BriefList `json:"difficult"`
 	Supervised meeting.BriefList `json:"supervised"`
-	Remarks    string            `json:"remarks"`
-	Own        bool              `json:"own"`            // It is the brief of the reader's organisation, who may add remarks and decisions.
-	Wall       *BriefOnWall      `json:"wall,omitempty"` // is set if the meeting layout shows this brief
+	// The remarks have personal numbers masked, and the people of the matters that are named.
+	Remarks        string       `json:"remarks"`
+	EarlierRemarks string       `json:"earlier_remarks"` // those on the period before
+	Own            bool         `json:"own"`             // It is the brief of the reader's organisation, who may add remarks and decisions.
+	Wall           *BriefOnWall `json:"wall,omitempty"`  // is set if the meeting layout shows this brief
 }
 
 // BriefPeriod names a period and its neighbours.
@@ -65,8 +68,9 @@ type BriefPlace struct {
 type briefing struct {
 	*reading
 	period period
-	before *figure.Period // is nil if the records begin too late for a comparison
-	newest bool           // The period runs, or is the last that has ended.
+	before *figure.Period   // is nil if the records begin too late for a comparison
+	newest bool             // The period runs, or is the last that has ended.
+	named  []*domain.Record // those of the named matters whose people the reader may know
 	out    Brief
 }
 
@@ -128,9 +132,10 @@ func (r *reading) brief(p period) (Brief, error) {
 	if err := w.nameMatters(); err != nil {
 		return w.out, err
 	}
-	var err error
-	w.out.Remarks, err = r.remarks(p)
-	return w.out, err
+	var own, earlier error
+	w.out.Remarks, own = w.remarks(p)
+	w.out.EarlierRemarks, earlier = w.remarks(p.add(-1))
+	return w.out, errors.Join(own, earlier)
 }
 
 // ask is a figure in the period. What stands now, such as the open matters, is asked for today.
@@ -281,7 +286,9 @@ func (w *briefing) recurring() []FigureValue {
 		}
 		for _, p := range w.largest(all, mostBars-len(out), weight) {
 			v := w.showPart(q, by, p, all[p])
-			v.Says = says
+			if v.Says = says; by == figure.BySpot {
+				v.Title = w.sayf("%s一带的各类事件", "Events of any kind, %s", v.Title)
+			}
 			out = append(out, v)
 		}
 	}

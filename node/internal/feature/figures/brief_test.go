@@ -74,7 +74,7 @@ func texts(all []figures.BriefFigure) (out string) {
 
 func named(list meeting.BriefList) (out string) {
 	for _, m := range list.Items {
-		out += strings.Join([]string{m.Title, m.Demand, m.Unit, m.Leader, m.State}, "|") + ";"
+		out += strings.Join([]string{m.Title, m.Demand, m.Unit, m.Leader, m.State + m.Answer}, "|") + ";"
 	}
 	return out
 }
@@ -121,7 +121,7 @@ func TestBriefOfAWeek(t *testing.T) {
 	brief := briefOf(b, "")
 	for got, want := range map[string]string{
 		brief.Period.Title:              "2026年第11周（3月9日至3月15日）",
-		strings.Join(brief.Summary, ""): "本期新增事项6件，比前一周多4件；办结3件。反映较多的是路灯（4件）。路灯由1件增至4件。电话由1件增至4件。受理调解1件，调解成功0件。目前在办3件，其中超期2件。",
+		strings.Join(brief.Summary, ""): "本期新增事项6件，比前一周多4件；办结3件。反映较多的是路灯（4件）。路灯由1件增至4件。按来源看，电话由1件增至4件。目前在办3件，其中超期2件。",
 		texts(brief.Channels):           "电话 4/1;窗口接待 1/1;调解案件 1/0;",
 		texts(brief.Topics):             "路灯 4/1;",
 		fmt.Sprint(brief.Recurring[0].Title, brief.Recurring[0].N, len(brief.Recurring)): "枫源村路灯5 1",
@@ -241,19 +241,19 @@ func TestDecisionsReturnUntilTheyEnd(t *testing.T) {
 	r := b.MustRecord(recordID(t, made.ID))
 	b.Take("station", r, "answer_card", matter.Input{Note: "已修一半"})
 	b.Advance(aWeek)
-	expect("", "全镇路灯检修一遍||司法所||已交办待签收，已答复;")
+	expect("", "全镇路灯检修一遍||司法所||已交办待签收，已答复已修一半;")
 	finish(b, b.MustRecord(r.ID))
 	b.Advance(aWeek)
-	expect("", "全镇路灯检修一遍||司法所||已办结;")
+	expect("", "全镇路灯检修一遍||司法所||已办结已修一半;")
 	b.Advance(aWeek)
 	expect("", "")
-	expect("period=2026-03-09", "")
-	expect("period=2026-03-16", "全镇路灯检修一遍||司法所||已办结;")
+	expect("period=2026-03-02", "")
+	expect("period=2026-03-09", "全镇路灯检修一遍||司法所||已办结已修一半;")
 
 	byLeader := apptest.Call[figures.BriefDecided](b, "leader", "createDecision", "",
 		figures.BriefDecision{Text: "走访一遍", Unit: fixture.Village, Limit: "5wd"})
 	r = b.MustRecord(recordID(t, byLeader.ID))
-	if list := briefOf(b, "").Supervised; byLeader.Dispatched || r.State != "reported" || list.Total != 1 {
+	if list := briefOf(b, "").Supervised; byLeader.Dispatched || r.State != "reported" || list.Items[0].Demand != "走访一遍（拟交枫源村）" {
 		t.Errorf("a leader's decision: %+v, %s, %s", byLeader, r.State, named(list))
 	}
 	b.Take("leader", r, "lift_card", matter.Input{Inputs: map[string]any{"colour": "normal", "reason": b.FirstCode("lift_reason")}})
@@ -294,6 +294,12 @@ func TestRemarksStandInTheirBrief(t *testing.T) {
 		}
 		if page := printed(b, ""); strings.Contains(page, "路灯问题突出") != (text != "") {
 			t.Errorf("after %q the paper says %s", text, page)
+		}
+	}
+	apptest.Call[figures.BriefRemarks](b, "duty", "setBriefRemarks", "period=2026-03-11", figures.BriefRemarks{Text: "走访王小明，电话13812345678"})
+	for _, text := range []string{printed(b, ""), briefOf(b, "period=2026-03-18").EarlierRemarks} {
+		if !strings.Contains(text, "走访王**，电话138****5678") {
+			t.Errorf("the remarks are not masked: %s", text)
 		}
 	}
 	refused(b, errs.ErrForbidden, "station", "setBriefRemarks", "period=2026-03-11", figures.BriefRemarks{Text: "好"})

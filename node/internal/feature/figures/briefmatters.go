@@ -82,6 +82,9 @@ func (w *briefing) name(f lookup.Found, row api.RecordRow) (meeting.BriefMatter,
 	if card, has := f.Def.Step(stepCard); has {
 		out.MaySupervise = w.view.Offers(f.Def, card, f.Record)
 	}
+	if f.Sight >= domain.SightTeam {
+		w.named = append(w.named, f.Record)
+	}
 	topics, err := w.app.Records.TopicsOf(f.Def, f.Record)
 	if err != nil {
 		return out, err
@@ -136,8 +139,8 @@ func (w *briefing) leaderOf(r *domain.Record, unit string) string {
 // supervision is a matter with the last card that demanded an answer.
 type supervision struct {
 	lookup.Found
-	card domain.Entry
-	due  int64 // of the answer, or 0 once there is one
+	card, answer domain.Entry
+	due          int64 // of the answer, or 0 once there is one
 }
 
 // supervised follows what meetings and leaders have demanded. A matter stands in every brief until the one in whose period it ended.
@@ -169,13 +172,16 @@ func (w *briefing) supervised() (meeting.BriefList, error) {
 	return out, nil
 }
 
-// supervisionOf returns none if the card was lifted, is later than the brief, or is one that a township below issued for itself.
+// supervisionOf returns none if the card was lifted, is one that a township below issued for itself, or came after the next period,
+// in which the meeting on this brief took place.
 func (w *briefing) supervisionOf(f lookup.Found) (last []supervision) {
 	for _, e := range records.AllEntries(f.Record) {
 		ours := f.Record.Custodian == w.of || w.view.Policy.TenantOf(e.Actor.Organisation) == w.of
 		switch {
-		case records.DemandsAnswer(e) && ours && (w.newest || e.At < w.period.To.End()):
+		case records.DemandsAnswer(e) && ours && e.At < w.period.add(1).To.End():
 			last = []supervision{{Found: f, card: e}}
+		case records.MarkOf(e) == records.MarkCardAnswered && last != nil:
+			last[0].answer = e
 		case e.Effect == domain.LiftCard && last != nil && sameCard(e, last[0].card):
 			last = nil
 		}
@@ -213,12 +219,20 @@ func (w *briefing) nameSupervised(s supervision) (out meeting.BriefMatter, err e
 	default:
 		out.State += w.view.Say(due.Format("，1月2日前答复"), ", answer by "+due.Format("2 Jan"))
 	}
-	demanded, err := w.view.Pressing(s.Found, s.card)
-	if err != nil {
-		return out, err
+	if out.Demand, err = w.noteOf(s.Found, s.card); err == nil && s.answer.At > 0 {
+		out.Answer, err = w.noteOf(s.Found, s.answer)
 	}
-	if out.Demand, err = view.WithoutPeople(w.view, demanded.Note, s.Record); out.Demand == out.Title {
+	if out.Demand == out.Title {
 		out.Demand = ""
 	}
 	return out, err
+}
+
+// noteOf returns the words of an entry as the reader may have them, with the matter's people masked.
+func (w *briefing) noteOf(f lookup.Found, e domain.Entry) (string, error) {
+	told, err := w.view.Pressing(f, e)
+	if err != nil {
+		return "", err
+	}
+	return view.WithoutPeople(w.view, told.Note, f.Record)
 }

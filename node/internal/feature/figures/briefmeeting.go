@@ -39,8 +39,12 @@ func remarksID(tenant string, p period) envelope.RecordID {
 	return envelope.RecordID(sum[:16])
 }
 
-func (r *reading) remarks(p period) (string, error) {
-	return remarksIn(r.app, r.view, remarksID(r.of, p))
+func (w *briefing) remarks(p period) (string, error) {
+	text, err := remarksIn(w.app, w.view, remarksID(w.of, p))
+	if err != nil || text == "" {
+		return "", err
+	}
+	return view.WithoutPeople(w.view, text, w.named...)
 }
 
 // remarksIn returns "" if nothing was written, or if the viewer may not read it.
@@ -126,7 +130,7 @@ func (b *Figures) decide(c *route.Call, in BriefDecision) (out BriefDecided, err
 		title = string(runes[:longestTitle-1]) + "…"
 	}
 	p := b.app.Node.Policy()
-	fields := map[string]any{"title": title, "type": typeOther, "source": "superior", "content": "会议议定：" + text}
+	fields := map[string]any{"title": title, "type": typeOther, "source": "superior"}
 	if p.LevelOf(in.Unit) == domain.LevelVillage {
 		fields[domain.FieldVillage] = in.Unit
 	}
@@ -135,12 +139,14 @@ func (b *Figures) decide(c *route.Call, in BriefDecision) (out BriefDecided, err
 	case in.Unit != "" && p.LevelOf(in.Unit) == "":
 		return out, errs.Wrong("unit", "unknown_organisation", "没有这个单位", "There is no such unit.")
 	case !atDesk:
-		first = "report"
-		fields["content"] = "会议议定：" + text + "\n承办单位：" + cmp.Or(p.Name(in.Unit), "综治中心")
+		if first = "report"; in.Unit != "" {
+			text += "（拟交" + p.Name(in.Unit) + "）"
+		}
 	case in.Unit != "":
 		steps = append(steps, matter.PlannedStep{Step: "dispatch", Input: matter.Input{Inputs: map[string]any{"to": in.Unit}}})
 		out.Dispatched = true
 	}
+	fields["content"] = "会议议定：" + text
 	steps = append(steps, matter.PlannedStep{Step: stepCard,
 		Input: matter.Input{Note: text, Inputs: map[string]any{"colour": "normal", "limit": in.Limit}}})
 	event, err := b.app.Commands.DraftCreate(c.Caller.One(), matter.NewRecordID(), records.KindEvent, first, matter.Input{Fields: fields})

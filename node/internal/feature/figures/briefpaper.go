@@ -134,7 +134,7 @@ func sentence(title string, parts []string, separator string) string {
 func (b *Brief) placesTable() []printing.Block {
 	table := printing.Block{Kind: "grid", Head: []string{"地方"}}
 	for _, f := range b.Totals {
-		table.Head = append(table.Head, f.Now.Title)
+		table.Head = append(table.Head, map[string]string{"open": "目前", "overdue": "目前"}[f.Now.Code]+f.Now.Title)
 	}
 	for _, place := range b.Places {
 		row := append([]string{place.Name}, slices.Repeat([]string{"—"}, len(b.Totals))...)
@@ -180,9 +180,21 @@ func table(list meeting.BriefList, most int, state string) []printing.Block {
 		} else if m.Demand != "" {
 			what += "：" + m.Demand
 		}
-		out.Rows = append(out.Rows, []string{what, m.Unit, cmp.Or(m.Leader, "—"), m.State})
+		if m.Answer != "" {
+			m.State += "：" + m.Answer
+		}
+		out.Rows = append(out.Rows, []string{shortened(what, most), m.Unit, cmp.Or(m.Leader, "—"), shortened(m.State, most)})
 	}
 	return []printing.Block{out}
+}
+
+// shortened keeps a cell to a few lines on a sheet that cannot name every matter.
+func shortened(text string, most int) string {
+	const longest = 36
+	if runes := []rune(text); most <= mostNamed && len(runes) > longest {
+		return string(runes[:longest-1]) + "…"
+	}
+	return text
 }
 
 func (b *Brief) difficultText(most int) string {

@@ -52,10 +52,11 @@ func (w *briefing) sayTopics() (out string) {
 	if len(topics) > 0 && topics[0].Now.N >= leastMove && (len(topics) == 1 || topics[1].Now.N < topics[0].Now.N) {
 		out = w.sayf("反映较多的是%s（%d件）。", "A common topic was %s (%d). ", topics[0].Now.Title, topics[0].Now.N)
 	}
-	for _, all := range [][]BriefFigure{topics, w.out.Channels} {
+	for i, all := range [][]BriefFigure{topics, w.out.Channels} {
 		known := slices.DeleteFunc(slices.Clone(all), func(f BriefFigure) bool { return f.Now.Code == "" || f.move() < leastMove })
 		if len(known) > 0 {
 			f := slices.MaxFunc(known, func(a, b BriefFigure) int { return cmp.Compare(a.move(), b.move()) })
+			out += []string{"", w.view.Say("按来源看，", "By channel: ")}[i]
 			out += w.sayf("%s由%d件增至%d件。", "%s rose from %d to %d. ", f.Now.Title, f.Before.N, f.Now.N)
 		}
 	}
@@ -63,11 +64,10 @@ func (w *briefing) sayTopics() (out string) {
 }
 
 func (w *briefing) sayMediation() string {
-	accepted, agreed := w.Sum(w.ask(figure.OfColumn("new"))).N, w.Sum(w.ask(figure.OfColumn("success"))).N
-	if accepted+agreed == 0 {
-		return ""
+	if agreed := w.Sum(w.ask(figure.OfColumn("success"))).N; agreed > 0 {
+		return w.sayf("调解成功%d件。", "Disputes settled by mediation: %d.", agreed)
 	}
-	return w.sayf("受理调解%d件，调解成功%d件。", "Disputes accepted for mediation: %d. Settled: %d.", accepted, agreed)
+	return ""
 }
 
 func (w *briefing) sayOpen(open, overdue int64) string {

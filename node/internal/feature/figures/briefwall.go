@@ -1,6 +1,7 @@
 package figures
 
 import (
+	"cmp"
 	"context"
 	"encoding/json"
 	"slices"
@@ -46,7 +47,7 @@ type release struct {
 func (b *Brief) texts(yield func(string, *string) bool) {
 	for _, list := range []meeting.BriefList{b.Overdue, b.Difficult, b.Supervised} {
 		for i := range list.Items {
-			if m := &list.Items[i]; !yield(m.ID, &m.Title) || !yield(m.ID, &m.Demand) {
+			if m := &list.Items[i]; !yield(m.ID, &m.Title) || !yield(m.ID, &m.Demand) || !yield(m.ID, &m.Answer) {
 				return
 			}
 		}
@@ -147,7 +148,14 @@ func (b *Figures) forWall(ctx context.Context, lang string, room bool) (meeting.
 	}
 	out := meeting.WallBrief{Period: brief.Period.Title, Before: brief.Period.Before, Summary: brief.Summary, Remarks: brief.Remarks,
 		Totals: unlinked(brief.Totals), Rates: unlinked(brief.Rates), Channels: unlinked(brief.Channels), Topics: unlinked(brief.Topics),
-		Recurring: []meeting.WallBriefFigure{}, Overdue: brief.Overdue, Difficult: brief.Difficult, Supervised: brief.Supervised}
+		Places: []meeting.WallBriefFigure{}, Recurring: []meeting.WallBriefFigure{},
+		Overdue: brief.Overdue, Difficult: brief.Difficult, Supervised: brief.Supervised}
+	for _, place := range brief.Places {
+		if !place.Unknown && place.Figures[0].N > 0 {
+			out.Places = append(out.Places, meeting.WallBriefFigure{Title: place.Name, Text: place.Figures[0].Text, N: place.Figures[0].N})
+		}
+	}
+	slices.SortStableFunc(out.Places, func(a, b meeting.WallBriefFigure) int { return cmp.Compare(b.N, a.N) })
 	for _, v := range brief.Recurring {
 		out.Recurring = append(out.Recurring, meeting.WallBriefFigure{Title: v.Title, Text: v.Text, N: v.N})
 	}

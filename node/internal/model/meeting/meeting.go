@@ -20,6 +20,7 @@ type WallBrief struct {
 	Rates      []WallBriefFigure `json:"rates"`
 	Channels   []WallBriefFigure `json:"channels"`
 	Topics     []WallBriefFigure `json:"topics"`
+	Places     []WallBriefFigure `json:"places"` // what was reported in each, the most first
 	Recurring  []WallBriefFigure `json:"recurring"`
 	Overdue    BriefList         `json:"overdue"`
 	Difficult  BriefList         `json:"difficult"`
@@ -54,6 +55,7 @@ type BriefMatter struct {
 	Unit   string `json:"unit"`
 	Leader string `json:"leader,omitempty"` // its 包案领导, or else the leader of its unit
 	Demand string `json:"demand,omitempty"` // what its supervision asks for
+	Answer string `json:"answer,omitempty"` // the last answer to that
 	State  string `json:"state"`
 	Tone   string `json:"tone,omitempty"` // bad if it is late, good if it is done
 	// MaySupervise is true if the reader may issue a card on it. That of a petition takes a leader or its own office.

@@ -43,7 +43,10 @@ const colours: Record<string, string> = { bad: 'red', good: 'green' }
             </th>
             <td>{{ m.unit }}</td>
             <td>{{ m.leader || '—' }}</td>
-            <td :class="colours[m.tone ?? '']">{{ m.state }}</td>
+            <td>
+              <span :class="colours[m.tone ?? '']">{{ m.state }}</span>
+              <p v-if="m.answer" class="soft wrap">{{ m.answer }}</p>
+            </td>
             <td v-if="decides" class="press">
               <button
                 v-if="m.may_supervise" type="button" class="btn" :aria-label="`${t('figure.supervise')} ${subject(m)}`"

@@ -40,7 +40,9 @@ const cutOff = (p: Place) => t('places.silent', { span: span(now.value!.now - p.
         <thead>
           <tr>
             <th scope="col">{{ t(county ? 'township' : 'village') }}</th>
-            <th v-for="f in brief.totals" :key="f.now.code" scope="col" class="right">{{ f.now.title }}</th>
+            <th v-for="f in brief.totals" :key="f.now.code" scope="col" class="right">
+              {{ ['open', 'overdue'].includes(f.now.code) ? t('places.now', { what: f.now.title }) : f.now.title }}
+            </th>
             <th v-for="mark in marked" :key="mark" scope="col" class="right">{{ t(`places.${mark}`) }}</th>
             <th v-if="county && now" scope="col">{{ t('places.line') }}</th>
           </tr>

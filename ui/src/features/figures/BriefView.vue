@@ -127,6 +127,7 @@ function changed(outcome = '') {
         <button v-if="data.own" type="button" class="btn" @click="writing = true">{{ t('brief.write') }}</button>
       </div>
       <p v-if="data.remarks" class="remarks">{{ data.remarks }}</p>
+      <p v-if="data.earlier_remarks" class="soft wrap">{{ t('brief.earlierRemarks', { text: data.earlier_remarks }) }}</p>
     </section>
     <BriefPlaces v-if="data.places.length" :brief="data" />
     <DecisionDialog v-if="decision" :decision="decision" @close="decision = undefined" @done="changed" />

@@ -3,6 +3,7 @@
 import { computed, ref } from 'vue'
 import ModalDialog from '../../kit/ModalDialog.vue'
 import { api } from '../../shared/api'
+import { chosen } from '../../shared/place'
 import { useTask } from '../../shared/resource'
 import { useReference } from '../../shared/stores/reference'
 import { useSession } from '../../shared/stores/session'
@@ -22,7 +23,13 @@ const own = useSession().session?.box.organisation
 const units = computed(() =>
   reference.organisations.filter((o) => o.parent === own && !o.closed && ['village', 'station'].includes(o.level)))
 const limits = ['1wd', '3wd', '5wd', '10wd', '30d'] as const
-const text = ref(props.decision.text ?? '')
+// What was typed outlasts the dialog until it is saved.
+const proposed = props.decision.text ?? ''
+const text = chosen(`brief/decision/${props.decision.matter ?? proposed}`, proposed)
+function done(outcome: string) {
+  text.value = proposed
+  emit('done', outcome)
+}
 const unit = ref('')
 const limit = ref<string>('5wd')
 const { busy, problem, run } = useTask()
@@ -31,10 +38,10 @@ const decide = () => run(async () => {
   if (matter) {
     const body = { inputs: { colour: 'normal', limit: limit.value }, note: text.value }
     await api.post('/records/{id}/steps/{step}', { path: { id: matter, step: 'card' }, body })
-    return emit('done', t('brief.decided'))
+    return done(t('brief.decided'))
   }
   const made = await api.post('/brief/decisions', { body: { text: text.value, unit: unit.value, limit: limit.value } })
-  emit('done', t(unit.value && !made.dispatched ? 'brief.atDesk' : 'brief.decided'))
+  done(t(unit.value && !made.dispatched ? 'brief.atDesk' : 'brief.decided'))
 })
 </script>
 

@@ -169,6 +169,7 @@ export default {
   'wall.brief.supervised': 'Supervised',
   'wall.brief.difficult': 'Difficult disputes',
   'wall.brief.recurring': 'Recurring in four weeks',
+  'wall.brief.places': 'New by place',
   'wall.brief.remarks': 'Remarks and next steps',
   'wall.brief.total': '{n} in all',
   'wall.brief.named': '{named} of {n}',

@@ -169,6 +169,7 @@ export default {
   'wall.brief.supervised': '督办落实',
   'wall.brief.difficult': '疑难纠纷',
   'wall.brief.recurring': '近四周反复出现',
+  'wall.brief.places': '各地新增',
   'wall.brief.remarks': '点评和下一步工作',
   'wall.brief.total': '共 {n} 件',
   'wall.brief.named': '共 {n} 件，列出 {named} 件',
