@@ -3,7 +3,7 @@
 // something misses its target. DATA names the data directory of a box that `bin/bench seed` has made, in place of the demo.
 import { serveBox, startDemo } from './box.mjs'
 import { clicks } from './clicks.mjs'
-import { flood } from './flood.mjs'
+import { flood } from './crowd.mjs'
 import { desk, leader, list, wall } from './frames.mjs'
 import { heap } from './heap.mjs'
 import { person } from './kit.mjs'

@@ -20,15 +20,18 @@ function nearestFree(label: Rect, reach: number, room: Room): Rect | undefined {
     const touching = others.flatMap((other) => [-1, 1].map((side) => other[axis] + side * (other.half[axis] + half)))
     return [label[axis], half, length - half, ...touching]
       .filter((at) => at >= half && at <= length - half && abs(at - label[axis]) <= reach)
+      .sort((a, b) => abs(a - label[axis]) - abs(b - label[axis]))
   }
   let best: Rect | undefined
   let least = reach + rounding
   const ys = stops('y', room.height)
   for (const x of stops('x', room.width)) {
-    for (const y of ys) {
-      const [spot, distance] = [{ x, y, half: label.half }, hypot(x - label.x, y - label.y)]
-      if (distance < least && !others.some((other) => near(spot, other, -rounding))) [best, least] = [spot, distance]
-    }
+    if (abs(x - label.x) >= least) break
+    const column = others.filter((other) => abs(x - other.x) < label.half.x + other.half.x - rounding)
+    const y = ys.find((at) => // A spot beyond the best one ends the search, and is not taken.
+      hypot(x - label.x, at - label.y) >= least || !column.some((other) => abs(at - other.y) < label.half.y + other.half.y - rounding))
+    const distance = y === undefined ? Infinity : hypot(x - label.x, y - label.y)
+    if (distance < least) [best, least] = [{ x, y: y!, half: label.half }, distance]
   }
   return best
 }
