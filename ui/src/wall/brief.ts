@@ -87,11 +87,15 @@ function numbers(title: string, all: Brief['totals'], before: string): Panel[] {
   return all.length ? [{ is: NumbersPanel, props: { title, numbers: named }, fills: heading + 90 * all.length }] : []
 }
 
-/**
- * briefPages gives the figures first, and then what the meeting speaks of, in columns of some height.
- * spare are the panels that may fill a short page.
- */
-export function briefPages(b: Brief, height: number): { pages: (Page & { fewest: number })[]; panels: Record<string, Panel>; spare: string[] } {
+interface BriefPages {
+  pages: (Page & { fewest: number })[]
+  panels: Record<string, Panel>
+  /** The panels that may fill a short page. */
+  spare: string[]
+}
+
+/** briefPages gives the figures first, and then what the meeting speaks of, in columns of some height. */
+export function briefPages(b: Brief, height: number): BriefPages {
   const compared = b.totals[0].before ? t('wall.brief.compared', { before: b.before }) : ''
   const figures = [
     ...text(b.period, b.summary, height), ...numbers(t('wall.brief.totals'), b.totals, b.before),

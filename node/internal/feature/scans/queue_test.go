@@ -72,7 +72,8 @@ func TestStoredSampleOfScans(t *testing.T) {
 		t.Fatal(err)
 	}
 	waits := scanRow{Record: "r", Attached: 7, Backlog: true, Foreign: true, Version: scan.Version, file: lost}
-	done := scanRow{Record: "r", Attached: 7, Backlog: true, Foreign: true, Pages: 3, Done: true, Trouble: true, Version: scan.Version, file: here}
+	done := scanRow{Record: "r", Attached: 7, Backlog: true, Foreign: true, Pages: 3, Done: true, Trouble: true,
+		Version: scan.Version, file: here}
 	outdated := scanRow{Record: "r", Attached: 7, Backlog: true, Foreign: true, Version: 1, file: old}
 	if q.rows[here] != done || q.rows[lost] != waits || q.rows[old] != outdated {
 		t.Errorf("%+v", q.rows)
