@@ -45,7 +45,6 @@ func (v *viewer) unfinished(ctx context.Context, shift *domain.Record) (u unfini
 		return found
 	}
 	open := all(view.Query{Town: shift.Custodian, Open: true})
-	due := all(view.Query{Town: shift.Custodian, Due: v.view.Now + day.Milliseconds()})
 	log := all(view.Query{Town: shift.Custodian, Kinds: []string{records.KindDutyLog}, Open: true})
 
 	var restricted, pressing, waiting []lookup.Found
@@ -61,10 +60,16 @@ func (v *viewer) unfinished(ctx context.Context, shift *domain.Record) (u unfini
 		}
 	}
 	listed := map[envelope.RecordID]bool{}
-	for _, f := range slices.Concat(running, restricted, log, pressing, waiting, due) {
-		if !listed[f.Record.ID] && len(u.Listed) < roster.MostListed {
-			listed[f.Record.ID], u.Listed = true, append(u.Listed, f)
+	list := func(found []lookup.Found) {
+		for _, f := range found {
+			if !listed[f.Record.ID] && len(u.Listed) < roster.MostListed {
+				listed[f.Record.ID], u.Listed = true, append(u.Listed, f)
+			}
 		}
+	}
+	list(slices.Concat(running, restricted, log, pressing, waiting))
+	if len(u.Listed) < roster.MostListed {
+		list(all(view.Query{Town: shift.Custodian, Due: v.view.Now + day.Milliseconds()}))
 	}
 	for _, f := range slices.Concat(open, log) {
 		if !listed[f.Record.ID] {
