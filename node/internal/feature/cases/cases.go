@@ -32,6 +32,7 @@ type Cases struct{ app *app.App }
 // New registers the feature.
 func New(a *app.App, reg *app.Registry) {
 	b := &Cases{app: a}
+	reg.Index(ledger.Lists{Part: "practice", Version: 2, Of: indexPractice, Feeds: isMediation})
 	reg.Routes(route.New(route.Route{Right: route.Matters, Method: route.Get, Path: "/records/:id/example",
 		ID: "draftExample", Query: []route.Param{{Name: "advice", Kind: route.Text, Max: 120}},
 		Summary: "An ended case, or advice given on a case, in words that name nobody: for a typical case or guidance"},

@@ -2,12 +2,14 @@ package cases
 
 import (
 	"context"
+	"math"
 	"slices"
 	"strings"
 	"time"
 
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/core/agreements"
+	"github.com/fengqiao/fengqiao/node/internal/core/ledger"
 	"github.com/fengqiao/fengqiao/node/internal/core/policy"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
 	"github.com/fengqiao/fengqiao/node/internal/core/released"
@@ -68,33 +70,41 @@ func (b *Cases) practice(c *route.Call, _ route.None) (out Practice, err error) 
 	return out, nil
 }
 
-// count reads the ended cases of a tenant, those changed last first.
-func (b *Cases) count(ctx context.Context, p *policy.Policy, of *PracticeOf, typ string, since int64) error {
-	rows := b.app.Records.MergeIndexes(false, records.KeyOf("c", of.Code, kindMediation))
-	for hit, more, err := rows.Next(); more || err != nil; hit, more, err = rows.Next() {
-		if err != nil {
-			return err
-		}
-		if ctx.Err() != nil {
-			return ctx.Err()
-		}
-		r, err := b.app.Records.Record(hit.ID)
-		if err != nil {
-			return err
-		}
-		if r.ChangedAt < since {
-			return nil
-		}
-		def, known := p.Definition(r.Definition)
-		if !known || released.Withheld(def, r) || r.Merged() || !strings.HasPrefix(r.Text(def.Search.Type), typ) {
-			continue
-		}
-		if c, dated := report.CaseOf(r, 0); r.Import != "" && dated && c.Ended < since {
-			continue // It had ended before, however lately it was imported.
-		}
-		of.take(def, r)
+// practiceKey names the list of a tenant's cases that have an outcome and share the first level of a type.
+func practiceKey(tenant, typ string) []byte {
+	const firstLevel = 2
+	return records.KeyOf("practice", tenant, typ[:min(len(typ), firstLevel)])
+}
+
+func isMediation(r *domain.Record) bool { return r.Definition.ID == kindMediation }
+
+// practiceTime is a case's last change. For an imported case it is its end, however lately it was imported.
+func practiceTime(r *domain.Record) int64 {
+	if c, dated := report.CaseOf(r, 0); r.Import != "" && dated {
+		return min(r.ChangedAt, c.Ended)
 	}
-	return nil
+	return r.ChangedAt
+}
+
+func indexPractice(d *ledger.Deriver, _ *policy.Policy, _ string) {
+	if isMediation(d.R) && d.R.Text(d.Def.Search.Outcome) != "" {
+		d.Key(practiceKey(d.R.Custodian, d.R.Text(d.Def.Search.Type)), practiceTime(d.R))
+	}
+}
+
+// count reads a tenant's cases of one type since a time. While an upgrade still derives the index, it reads all cases.
+func (b *Cases) count(ctx context.Context, p *policy.Policy, of *PracticeOf, typ string, since int64) error {
+	list, from := practiceKey(of.Code, typ), since
+	if !b.app.Records.ListsAreCurrent() {
+		list, from = records.KeyOf("c", of.Code, kindMediation), 0
+	}
+	return b.app.Records.Each(list, from, math.MaxInt64, func(r *domain.Record) error {
+		def, known := p.Definition(r.Definition)
+		if known && !released.Withheld(def, r) && !r.Merged() && strings.HasPrefix(r.Text(def.Search.Type), typ) && practiceTime(r) >= since {
+			of.take(def, r)
+		}
+		return ctx.Err()
+	})
 }
 
 // take counts a case that has an outcome.

@@ -1,18 +1,13 @@
 package duty_test
 
 import (
-	"errors"
 	"fmt"
-	"math"
-	"slices"
 	"testing"
 	"time"
 
-	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/node/api"
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/core/matter"
-	"github.com/fengqiao/fengqiao/node/internal/core/store"
 	"github.com/fengqiao/fengqiao/node/internal/feature/duty"
 	"github.com/fengqiao/fengqiao/node/internal/testkit/apptest"
 	"github.com/fengqiao/fengqiao/node/internal/testkit/fixture"
@@ -76,18 +71,7 @@ func TestTheDeskMissesNothingWhileAnUpgradeDerivesItsIndexes(t *testing.T) {
 	}
 	fixture.Must(t, b.Ledger.Sync(t.Context()))
 	want := answers()
-	var emptied store.Batch // as the last release left them
-	_, _, err := b.Ledger.Store.EachRecord(envelope.RecordID{}, math.MaxInt, func(r *domain.Record) error {
-		derived, err := b.Ledger.Derive(r)
-		derived.Index = slices.DeleteFunc(derived.Index, func(key []byte) bool {
-			return slices.Contains([]string{"da\x00", "dg\x00", "dn\x00", "ce\x00"}, string(key[:3]))
-		})
-		emptied.Rederive, emptied.Rows = true, append(emptied.Rows, store.Row{Record: r, Derived: derived})
-		return err
-	})
-	fixture.Must(t, errors.Join(err, b.Ledger.Store.Stage(emptied), b.Ledger.Store.Commit(1), b.Ledger.Store.HoldLists(nil)))
-	b.Stop()
-	b.Reopen()
+	b.UpgradeWithout("da", "dg", "dn", "ce")
 	if got := answers(); got != want || b.Lookup.ListsAreCurrent() {
 		t.Errorf("before the indexes are derived, moments, emergencies and closings are %s instead of %s", got, want)
 	}
