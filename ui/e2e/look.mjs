@@ -273,7 +273,7 @@ function chinese() {
   const data =
     '.rows, .el-tree, td, tbody th, .incoming, .onduty dd, .who, .brand b, .demo, .el-radio-group, ' +
     '.el-select__selected-item, .alarm, .running, .fill-side .cut, button.bare.line, .list button, ' +
-    '.page [lang=zh-CN], button.bar, .findings .bare, .units, p.said, ' +
+    '.page [lang=zh-CN], button.bar, .findings .bare, .units, p.said, .recurring, .tiles > .bare:not(.tile), ' +
     '.score h2, .score h3, .schemes [aria-pressed], .round h2, .round [title], .round progress, form header h1'
   const place = '枫桥镇'
   const seen = new Set()

@@ -107,7 +107,7 @@ function changed(outcome = '') {
     />
     <section v-if="data.recurring.length" class="card pile">
       <h3>{{ t('brief.recurring') }} <small class="soft">{{ data.recurring[0].says }}</small></h3>
-      <p v-for="v in data.recurring" :key="v.rows" class="row">
+      <p v-for="v in data.recurring" :key="v.rows" class="row recurring">
         <button type="button" class="bare grow" @click="open(v)">{{ v.title }} <b class="num">{{ v.text }}</b></button>
         <button
           v-if="data.own && standsNow" type="button" class="btn" :aria-label="`${t('figure.supervise')} ${v.title}`"

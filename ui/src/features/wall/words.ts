@@ -110,7 +110,7 @@ export const t = dictionary({
   'screen.panel.incident': { zh: '处置过程', en: 'Incident' },
   'title.heading': { zh: '标题和欢迎语', en: 'Title and welcome' },
   'title.welcome': { zh: '欢迎语', en: 'Welcome line' },
-  'title.welcomeHint': { zh: '只在“参观”布局显示，客人走后清空', en: 'Shown in the layout for visitors until you clear it' },
+  'title.welcomeHint': { zh: '只在“参观”布局显示，客人走后清空', en: 'Shown to visitors until cleared' },
   'title.name': { zh: '中心名称', en: 'Name of the centre' },
   'title.usual': { zh: '{name}综治中心', en: '{name} Command Centre' },
   'title.save': { zh: '更新大屏', en: 'Update the walls' },
