@@ -16,8 +16,16 @@ export const walls = [
 /** Runs in the browser. Turns to the next page, and returns what is wrong with it. */
 export async function measureNextPage({ geometry, font, alarms }) {
   window.dispatchEvent(new KeyboardEvent('keydown', { key: 'ArrowRight' }))
-  // Panels learn their size in the first frame, and the tiles that replace a crowded map in the second.
-  for (let frame = 0; frame < 3; frame++) await new Promise(requestAnimationFrame)
+  // Panels learn their size frame by frame, and news may change it at any time. A page is ready once a frame changes nothing.
+  let changed = true
+  const changes = new MutationObserver(() => { changed = true })
+  changes.observe(document.querySelector('.wall'), { subtree: true, childList: true, attributes: true })
+  await new Promise(requestAnimationFrame)
+  for (let frame = 0; changed && frame < 30; frame++) {
+    changed = false
+    await new Promise(requestAnimationFrame)
+  }
+  changes.disconnect()
   const all = (selector) => [...document.querySelectorAll(selector)]
   const screen = new DOMRect(0, 0, innerWidth, innerHeight)
   const slack = font / 16
@@ -30,7 +38,7 @@ export async function measureNextPage({ geometry, font, alarms }) {
   const visible = (r, at) =>
     (at ? visible(getComputedStyle(at).overflowX === 'visible' ? r : common(r, at.getBoundingClientRect()), at.parentElement) : r)
 
-  const [faults, things] = [[], []]
+  const [faults, things] = [changed ? ['the page flickers'] : [], []]
   const [texts, range] = [document.createTreeWalker(document.querySelector('.wall'), NodeFilter.SHOW_TEXT), document.createRange()]
   while (texts.nextNode()) {
     const [at, text] = [texts.currentNode.parentElement, texts.currentNode.textContent.trim()]
