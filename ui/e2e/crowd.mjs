@@ -1,4 +1,4 @@
-// What an officer notices of the public window: how long a create takes while reports
+// What an officer notices of the portal: how long a create takes while reports
 // with photos come in at 10,000 an hour.
 import { person } from './kit.mjs'
 
@@ -28,7 +28,7 @@ async function citizen(window, picture, n) {
   body.set('pictures', picture, 'IMG.jpg')
   await pause(2500) // a form that is sent sooner is no person's
   const answer = await fetch(at, { method: 'POST', body })
-  if (!answer.ok) throw new Error(`the window answers ${answer.status}`)
+  if (!answer.ok) throw new Error(`the portal answers ${answer.status}`)
 }
 
 async function creates(duty, times) {

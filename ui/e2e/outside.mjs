@@ -16,7 +16,7 @@ export default async function ({ url, window, context, signIn, test }) {
     await formIsOldEnough(citizen)
     await citizen.getByRole('button', { name: '提交' }).click()
   }
-  await until('the window is connected', async () => (await sysadmin('GET', '/window')).body.heard > 0)
+  await until('the portal is connected', async () => (await sysadmin('GET', '/window')).body.heard > 0)
 
   await test('a confidential report keeps its photo, waits at the desk, and the village gets no name unasked', async () => {
     await citizen.goto(window)

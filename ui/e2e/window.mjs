@@ -17,7 +17,7 @@ const picture = {
 export default async function ({ url, window, context, signIn, test }) {
   await test('a citizen reports without an account, the desk has it, and the answer goes back', async () => {
     const sysadmin = await person(url, 'sysadmin')
-    await until('the window is connected', async () => (await sysadmin('GET', '/window')).body.heard > 0)
+    await until('the portal is connected', async () => (await sysadmin('GET', '/window')).body.heard > 0)
     const duty = await signIn(await context(), 'duty', '/app/')
     const citizen = await (await context(phone)).newPage()
     await citizen.goto(window)

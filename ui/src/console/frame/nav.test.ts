@@ -35,7 +35,7 @@ describe('the menu', { timeout: 60_000 }, () => {
       for (const county of [false, true]) expect(menuOf(signIn(roles, county)).filter(isMain).length, roles.join()).toBeLessThanOrEqual(7)
   })
   it('takes no page from a person who gets a further role', () => {
-    // An administrator has pages of their own for other systems and the public window.
+    // An administrator has pages of their own for other systems and the portal.
     const same = (address: string) => (address === '/' ? '/workbench' : address.replace(/^\/admin(?=\/(systems|window))/, ''))
     const ofRole = new Map([...business, ...administrators].map((role) => [role, addresses([role], true).map(same)]))
     for (const roles of everybody.filter((held) => held.length > 1)) {

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-// Where the networks are apart, a stick goes between box and window.
+// Where the networks are apart, a stick goes between box and portal.
 import { ref } from 'vue'
 import { api } from '../../shared/api'
 import { useTask } from '../../shared/resource'

@@ -4,7 +4,7 @@ export const pages: Page[] = [
   {
     path: 'admin/window',
     module: 'window',
-    title: { zh: '群众窗口', en: 'Public window' },
+    title: { zh: '群众窗口', en: 'Portal' },
     at: ['systems'],
     order: 3,
     initials: 'qzck',
@@ -16,7 +16,7 @@ export const pages: Page[] = [
   {
     path: 'window',
     module: 'window',
-    title: { zh: '群众窗口', en: 'Public window' },
+    title: { zh: '群众窗口', en: 'Portal' },
     at: ['settings'],
     order: 2,
     initials: 'qzck',

@@ -2,7 +2,7 @@ import { dictionary } from '../../shared/i18n'
 
 export type Key = Parameters<typeof t>[0]
 export const t = dictionary({
-  none: { zh: '还没有接入群众窗口', en: 'No public window is connected' },
+  none: { zh: '还没有接入群众窗口', en: 'No portal is connected' },
   what: {
     zh: '群众不用注册，就能上报、申请调解、查进度和评价；来件自动进入本单位。',
     en: 'People report, ask for mediation, follow and rate without an account. What they send arrives here by itself.',
@@ -10,20 +10,20 @@ export const t = dictionary({
   ask: { zh: '请系统管理员接入。', en: 'Ask the system administrator to connect one.' },
   how: {
     zh: '在窗口那台机器上执行 fengqiao window invite，把得到的接入码粘贴到这里。',
-    en: 'On the machine of the window run fengqiao window invite, and paste what it prints.',
+    en: 'On the portal’s machine, run fengqiao window invite, and paste what it prints.',
   },
   invitation: { zh: '接入码', en: 'Invitation' },
-  apart: { zh: '本机和窗口网络不通，用 U 盘来回拷贝', en: 'This box does not reach the window: a stick goes between them' },
+  apart: { zh: '本机和窗口网络不通，用 U 盘来回拷贝', en: 'This box does not reach the portal: a stick goes between them' },
   stick: { zh: 'U 盘来回拷贝', en: 'By stick' },
   stickHow: {
     zh: '在窗口那台机器上执行 fengqiao window stick，把来件拷到 U 盘；在这里读入，再把答复存回 U 盘带过去。',
-    en: 'On the machine of the window run fengqiao window stick. Read the messages here, and take the answers back on the stick.',
+    en: 'On the portal’s machine, run fengqiao window stick. Read the messages here, and take the answers back on the stick.',
   },
   stickRead: { zh: '读入来件', en: 'Read messages' },
   stickWrite: { zh: '取出答复', en: 'Take the answers' },
   stickDone: { zh: '登记了 {entered} 件；{known} 件以前已读入', en: '{entered} entered; {known} were here already' },
   connect: { zh: '接入', en: 'Connect' },
-  change: { zh: '换一个窗口', en: 'Use another window' },
+  change: { zh: '换一个窗口', en: 'Use another portal' },
   end: { zh: '停用', en: 'Disconnect' },
   ended: { zh: '停用后不再取回来件，群众查不到新的进度。', en: 'Nothing more is fetched, and people see no progress any more.' },
   sure: { zh: '确定停用', en: 'Disconnect now' },

@@ -40,6 +40,6 @@ export const t = dictionary({
   },
   'setting.note.window': {
     zh: '乡镇不用接入码，自动接入这个窗口；取消后，已接入的仍然保持。',
-    en: 'Townships connect to this window without an invitation. Those that did stay connected if you switch this off.',
+    en: 'Townships connect to this portal without an invitation. Those that did stay connected if you switch this off.',
   },
 })
