@@ -1,7 +1,11 @@
-// Package upgrade defines the signed upgrade file and the installer that root runs.
-// The service only stages a file; DESIGN.md explains who trusts what.
+// Package upgrade defines the signed upgrade file and the installer that root runs. It serves the fengqiao command, and
+// promises nothing to other programs.
 //
-// It serves the fengqiao command, and promises nothing to other programs.
+// The service only stages a file. Root verifies the manifest with the pinned key, accepts only a newer version, and
+// runs only its own hashed copy of the program, so a compromised service can spoil nothing but its own upgrade. The
+// installer is always the package's /usr/bin/fengqiao, so a bad release cannot break the way back; for everything else
+// that program executes /opt/fengqiao/current if that is newer. state.json is written before each step. A trial that
+// fails or is interrupted switches back, unless the rules level has risen.
 package upgrade
 
 import (

@@ -1,6 +1,10 @@
-// Package audit keeps who read and revealed what: an append-only log whose
-// entries are chained by hash and written before what they witness happens.
-// Writes are witnessed by the journal itself. Entries hold no personal data of citizens.
+// Package audit is the hash-chained log of reads, sign-ins and administration; writes are in the journal. An entry is
+// written before the response. Unmasking, printing and exporting also wait for its sync, while a power cut can lose the
+// one newest entry of an opening or a search. Entries hold no readable personal data of citizens: searched words are
+// HMACs, and typed text belongs only in the reason, which the ledger encrypts.
+//
+// The county's [Copy] of a township's log travels outside the Raft log. The county names its newest entry and the
+// township sends what follows, so no crash or restore skips or doubles one. "fengqiao check" does not read copies.
 package audit
 
 import (

@@ -1,4 +1,5 @@
-// Package complaint derives who may read a record from all records that hold the same complaint. See DESIGN.md.
+// Package complaint derives who may read a record from all records that hold the same complaint. A conversion joins
+// records for good, and a merge until it is undone, unless words were copied. See ../intake/DESIGN.md.
 package complaint
 
 import (

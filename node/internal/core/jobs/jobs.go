@@ -1,5 +1,7 @@
-// Package jobs runs a box's background work. Every job has a name and one goroutine, so it never
-// runs twice at once, and a panic in it fails that run instead of ending the process.
+// Package jobs runs a box's background work. A [Job] never runs twice at once, and a panic fails that run instead of
+// ending the process. A [Consumer] follows the change feed. Entries may repeat, so its handler must be idempotent. A
+// record that keeps failing is retried hourly and holds up no other. Start any other goroutine with Node.Go or
+// Node.Guard. In tests, jobs run on request: see Advance in package apptest.
 package jobs
 
 import (

@@ -1,5 +1,11 @@
-// Package archive keeps the county's archive of mediation. Townships give the county what they have filed, share it
-// with one another in de-identified form, lend single files on request, and see who read them. See DESIGN.md.
+// Package archive keeps the county's archive of mediation cases. County officers borrow cases, all mediators search
+// de-identified digests, and an owner can lend a copy of a file for 30 days. No township gets the keys of another's
+// cases, and restricted cases and accusations are never shared.
+//
+// A digest has only coded values until a person confirms its story, and a confirmation covers exactly the text that was
+// shown. A digest is replaced instead of amended, because its history would keep the old wording. Raising digestRules
+// renews them all. One without a month dates from release 0.4 or earlier, may be unchecked, and has its text hidden. A
+// lent copy keeps names and unmasked scans, and the borrower's box keeps its keys until the case is erased.
 package archive
 
 import (

@@ -1,5 +1,11 @@
-// Package callout calls people to an emergency: an open page rings, a closed one is reached
-// through the township's gateway, and after who does not answer the next is called.
+// Package callout calls people to an emergency, on an open page or through the township's gateway, and moves on to the
+// next person if one does not answer. Package muster decides who is next.
+//
+// Every message goes through deliver, which stores the attempt before sending and the outcome afterwards. An attempt
+// without an outcome counts as unknown, so a crash repeats nothing. Only a refusal is retried, and only a receipt makes
+// a message delivered. Queues are derived from the running call-outs, so nothing has to be withdrawn. Routine texts
+// wait for urgent ones and are paced, so that they do not fill a modem. A reply code is derived from a minute in which
+// this box held the seat, so a restored box repeats none for 40 days. An unclear reply rings at the desk.
 package callout
 
 import (

@@ -1,5 +1,8 @@
-// Package duty is the desk: who is on duty, handing over, calls and alarms, who is
-// near, and what a leader has to know in the middle of a night.
+// Package duty is the duty desk: shifts and their handover, calls, alarms and the night's timeline. When an alarm
+// repeats or ends is decided in matter/alarmrules.go, and their order by records.AlarmRanks.
+//
+// A shift cannot be signed off while an alarm is unacknowledged. If its officer cannot sign, a colleague relieves them,
+// which raises an alarm for the leader on duty. A handover stores at most 500 matters by id and counts the rest.
 package duty
 
 import (

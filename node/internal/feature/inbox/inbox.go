@@ -1,5 +1,6 @@
-// Package inbox gathers everything that waits for a person into one list. It contributes the rows of matters itself;
-// other features add theirs through app.Registry.Inbox.
+// Package inbox gathers everything that waits for a person into one list; features add rows with app.Registry.Inbox.
+// Every console reloads its inbox after each change, so a source must wait for no commit, and should keep costly
+// results in a view.Memo. A matter that nobody can act on goes to its holders, the desk, then the leaders.
 package inbox
 
 import (

@@ -1,4 +1,7 @@
-// Package papers fills forms and prints them.
+// Package papers fills forms and prints them. No filled paper is stored: letters.Of rewinds the record to the step that
+// signed or issued it, so the paper keeps its values and erasure reaches every edition. Templates are those of the
+// running release. Text written over a signed agreement is a draft until it is signed too. Use agreements.InForce to
+// leave it out; the search index and "fengqiao export" include it.
 package papers
 
 import (

@@ -1,6 +1,11 @@
-// Package petitions enforces the procedure of a petition for every version of its kind: a review belongs to the
-// next higher organ, a hearing concludes only after it was held, and a proxy carries the answer back.
-// The letters are derived in package view.
+// Package petitions enforces the procedure of a petition in the writer, so that it holds for every version of the kind:
+// a review belongs to the next higher organ, a hearing concludes only after it was held, and a proxy carries the answer
+// back. Package letters derives the letters.
+//
+// A petition stays in the township's custody during a review, so work goes on while the line is cut. The county appends
+// its decision, which the township's box copies into the fields. The box cannot verify a decision that the township
+// records itself, so it copies that petition to the county. Two boxes that write for the county during a cut can give
+// one letter number twice. Mediation does not pause the statutory period.
 package petitions
 
 import (

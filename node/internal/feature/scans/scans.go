@@ -1,4 +1,7 @@
-// Package scans has every attachment read for the search, and imports folders of scanned dossiers. DESIGN.md explains the queue.
+// Package scans has every attachment read for the search, and imports folders of scanned dossiers. Files take turns of
+// at most eight scanned pages, new attachments before the backlog. A box first asks a file's other holders for their
+// result, and leaves OCR of another box's file to that box. Results lie in texts/ as HASH.part, then HASH.scan. They
+// are encrypted and erased with their attachment, and are in no journal or backup. See ../../lib/scan/DESIGN.md.
 package scans
 
 import (

@@ -28,7 +28,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/model/integration"
 )
 
-// storms keeps the states of warnings, and makes events and alarms follow them. See ../../lib/warning/DESIGN.md.
+// storms keeps the states of warnings, and makes events and alarms follow them. See package warning.
 type storms struct {
 	app          *app.App
 	integrations *integration.Service

@@ -1,4 +1,9 @@
-// Package succession is the step "Hand over to…". It lists what a person or an organisation holds, and moves it to a successor.
+// Package succession lists what a person or an organisation holds, and moves it to a successor or a stand-in.
+//
+// Each record moves in one restatement, and what is left is derived from the records, so a repeat or a crash is
+// harmless. Being named opens a matter, so only the person or one of its readers may name a new reader. A closed unit
+// is put below its successor in the tree, which gives the successor its rights at every rules level. A closed township
+// keeps its tree, because keys and figures follow the tenant, and the county recalls its matters instead.
 package succession
 
 import (

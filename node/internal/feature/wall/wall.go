@@ -1,4 +1,12 @@
-// Package wall computes what the large screens show.
+// Package wall computes what the large screens show; ui/src/wall draws it.
+//
+// A snapshot comes from counters and lists of fixed length, so its cost does not grow with the records. Charts and
+// cameras are fetched apart from it, so an alarm never waits for them. It holds codes, places, points rounded to 100 m
+// and masked names. Restricted matters are counted, but not listed or mapped. Only a display in the command room gets
+// staff names, and an emergency's words once the desk has released them.
+//
+// Displays, layouts and the base map are files in wall/. Displays and layouts are also facts, which override the files.
+// A new display shows six digits for its own token, and an administrator who types them authorises that token.
 package wall
 
 import (

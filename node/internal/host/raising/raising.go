@@ -1,8 +1,10 @@
 // Package raising brings the newest rules level into force once every box has run its release for a week.
 //
-// Each box counts its own time. The box that holds the county's seat asks all others, and decides only by the answers
-// that it has just got. With the question it tells them the plan and any postponement. A standalone box is a county
-// of one. See DESIGN.md.
+// Each box counts its own time in level.json, and a pause counts for one day at most. The box that holds the county's
+// seat asks all others, and decides only by the answers that it has just got: a silent box may have been downgraded. A
+// postponement (level_not_before in box.json) only grows, and travels with question and answer. None of this enters the
+// Raft log, so older releases never meet it. A standalone box is a county of one, but waits while it is meant to join
+// an older county.
 package raising
 
 import (

@@ -1,5 +1,5 @@
 // Package rollout is the service's side of an upgrade. It stages a signed file, has a backup made, asks root's installer
-// to take over, and on the county's box leads the other boxes through the same. See ../../../unstable/upgrade/DESIGN.md.
+// to take over, and on the county's box leads the other boxes through the same. Package upgrade has the installer.
 package rollout
 
 import (

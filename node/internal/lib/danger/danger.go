@@ -1,5 +1,5 @@
 // Package danger tells whether a text says that somebody's life is in danger now. It is a pure function of the text:
-// phrases.txt finds signs in it, and a small linear model weighs them. DESIGN.md has the measurements.
+// phrases.txt finds signs in it, and a small linear model weighs them. ../../core/intake/DESIGN.md has measurements.
 package danger
 
 import (

@@ -25,7 +25,7 @@ type labelled struct {
 
 type score struct{ names, whole, touched, words, marked int }
 
-// TestMeasure prints how many names are replaced and how many other words. The texts are not ours: DESIGN.md names them.
+// TestMeasure prints how many names are replaced and how many other words. core/intake/DESIGN.md names the corpora.
 func TestMeasure(t *testing.T) {
 	if *corpus == "" {
 		t.Skip("prints only, and needs -corpus")

@@ -10,7 +10,7 @@ import (
 // Unknown people are found by cutting a text into the likeliest sequence of words and names. A word costs by its rarity,
 // and a name by its characters and its neighbours. The costs favour names: it is better to mark a word than to miss a person.
 
-// These costs were tuned on one half of the texts that DESIGN.md names. Measure again after changing one.
+// These costs were tuned on one half of the texts that core/intake/DESIGN.md names. Measure again after changing one.
 const (
 	// What each form of name costs beside its characters.
 	fullName, shortName, soundedName, familiarName, givenOnly, titled = 0.75, 4, 4.5, 4.75, 6.25, 3

@@ -1,5 +1,6 @@
-// Package dial makes the outward connections of a box. It applies the address rule of each kind of peer and the certificates that
-// an administrator pasted, and it refuses everything in a trial copy.
+// Package dial makes the outward connections of a box. It applies the address rule of each kind of peer and the
+// certificates that an administrator pasted, and it refuses everything in a trial copy. Code whose library takes no
+// dialler asks Refusal first; TestOnlyTheDiallerConnects lists those exceptions.
 package dial
 
 import (

@@ -1,4 +1,4 @@
-// Package ocr reads printed Chinese and English from an image with PP-OCRv4 mobile. See DESIGN.md.
+// Package ocr reads printed Chinese and English from an image with PP-OCRv4 mobile. See ../scan/DESIGN.md.
 package ocr
 
 import (

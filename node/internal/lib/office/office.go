@@ -1,4 +1,8 @@
-// Package office recognises documents, workbooks and archives by their bytes, and gives their text and pictures in reading order.
+// Package office recognises documents, workbooks and archives by their bytes, and gives their text and pictures in
+// reading order. It reads Word, Excel, their WPS forms, PPTX, OpenDocument, OFD, HTML, MHT, RTF, text and ZIP. It does
+// not read Word and Excel before 97, PPT, XLSB, pictures in EMF, WMF, DIB or JBIG2, or objects embedded in DOC, XLS,
+// RTF or OpenDocument. The parsers are our own, because the libraries omit text boxes and pictures, or unpack outside
+// the size limits that a file and its nested parts share.
 package office
 
 import (

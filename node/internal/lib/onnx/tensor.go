@@ -1,5 +1,5 @@
-// Package onnx runs the two ONNX graphs of PP-OCRv4 mobile on one thread, without cgo.
-// It supports only the operators and attributes that those graphs use. See DESIGN.md.
+// Package onnx runs the two ONNX graphs of PP-OCRv4 mobile on one thread, without cgo. It supports only the operators
+// and attributes that those graphs use. See ../scan/DESIGN.md.
 package onnx
 
 import "slices"

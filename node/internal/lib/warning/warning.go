@@ -1,5 +1,10 @@
-// Package warning keeps the current state of a warning, whether a weather bureau issues it or a gauge measures it.
-// It is pure: it knows no box and reads no clock.
+// Package warning keeps the current state of a warning, whether a weather bureau issues it or a gauge measures it. It
+// is pure; feature/sensors applies it.
+//
+// A state holds each issuer's latest bulletin for one hazard, and shows the gravest in force. A bulletin without an end
+// lasts 72 hours. States are stored as unencrypted facts, so they hold only words that were broadcast. The alarm is
+// stored before the state, so a crash can ring twice but cannot lose a rise. Areas count by their bounding box plus
+// about 30 km. The national format was built from public samples, and has not been tried with a bureau's system.
 package warning
 
 import (

@@ -1,5 +1,10 @@
 // Package household reads the households of a danger zone, and derives how each stands from what people observed there.
-// It is pure. DESIGN.md explains the rule.
+// It is pure. The phone has a copy of the rule, and both are tested with testdata/cases.json.
+//
+// No observation is removed. A correction names the ids that it replaces, so it works offline and cannot remove what
+// its author never saw. A disputed household counts as still there. Observations name a line by its position, so a list
+// never changes, and additions get a further list. A changed row that cannot be matched is a new household, since a
+// second visit costs less than a missed one. Only the list holds names, because alarms and reports may outlive it.
 package household
 
 import (

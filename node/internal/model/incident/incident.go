@@ -1,5 +1,6 @@
 // Package incident models the response to an emergency: its plans, tasks, counts of people and reports to the county.
-// The features for duty, papers, the wall, call-outs and responses share it.
+// Every screen and printout takes what is running from one Situation and its Summary, so that they all agree.
+// Restricted matters are counted apart, which keeps every other number the same on the wall.
 package incident
 
 import (

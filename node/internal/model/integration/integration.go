@@ -1,5 +1,11 @@
-// Package integration is shared by the features that deal with other systems. It knows who those systems are,
-// checks their keys and rate limits, and keeps the log of what they did.
+// Package integration is shared by the features that deal with other systems. It knows who those systems are, checks
+// their keys and rate limits, and keeps the log of what they did. Each system is a record with its key's SHA-256, so
+// the key works on whichever box holds the seat.
+//
+// Input is idempotent, because ids are derived from its content, and unreadable input raises an alarm. A leader
+// approves every export for one version of its settings, so an administrator cannot use a key to read casework.
+// Restricted matters and accusations are never exported. After a restore, a key reads nothing until it is confirmed.
+// The outbox holds no content: a message is built when it is sent, and retried until a person gives up on it.
 package integration
 
 import (

@@ -1,5 +1,9 @@
-// Package outward reads what the office has told the outsiders who follow a matter. Receipts, firms' pages, text messages,
-// answers to tickets and Open311 take their words from here alone. See DESIGN.md.
+// Package outward reads what the office has told the outsiders who follow a matter. Receipts, firms' pages, text
+// messages, answers to tickets and Open311 take their words from here alone.
+//
+// The text is encrypted in the step's own operation, so undoing or erasing the step removes it. A unit's text on an
+// event or petition waits for the desk's check. Nothing of a restricted matter is sent by default. A step from an
+// earlier release has no such text, and shows what that release announced as going out (unmarked.go).
 package outward
 
 import (

@@ -1,6 +1,8 @@
-// Package precedent learns from a tenant's closed matters which type and unit a new report is likely to get.
+// Package precedent learns from a tenant's closed matters which type and unit a new report is likely to get. It feeds
+// package classify with 100 to 10,000 matters of a kind, none of them restricted, accusing or erased.
 //
-// Models hold fragments of people's text, so they live in memory only and are learned again after a start.
+// Models hold fragments of people's text, so they live in memory only. They are learned again after a start or an
+// import, each night, and when one of their matters may no longer be used.
 package precedent
 
 import (

@@ -1,4 +1,10 @@
-// Package lists brings tables in and gives them out.
+// Package lists imports and exports tables (tables.go). Their two mappings are inverse, so an export can be imported
+// again. A dry run checks every row against the writer's guards, and keeps exactly what a commit will write.
+//
+// An import is all or nothing. It is a record of its own, whose id each row's operation carries, and new rows stay
+// invisible until it finishes. Updates of existing entries are visible at once, and an undo writes the old values back.
+// After a crash the box undoes the imports that were running. A matter's id is a keyed hash of its row, so a repeated
+// row finds its own record. Attachments of an undone import stay on disk, encrypted, until they are erased.
 package lists
 
 import (

@@ -1,4 +1,8 @@
 // Package upkeep looks after the box itself: its backups, audit log, certificates and clock.
+//
+// The nightly backup cannot be switched off. An archive is read back before it gets its name and older ones are
+// removed. A restore may undo a revocation, so features list the access that they grant with Registry.Revivable. That
+// access is unconfirmed until the box has caught up with its county, or an administrator has said what still holds.
 package upkeep
 
 import (
