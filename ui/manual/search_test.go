@@ -13,11 +13,11 @@ func TestSearchLeadsToTheTask(t *testing.T) {
 	results := regexp.MustCompile(`<h2><a href="/manual/[\w-]+/([\w-]+)`)
 	for _, c := range []struct{ lang, query, page string }{
 		{"zh-CN", "12345", "tickets"},
-		{"zh-CN", "怎么交班", "handover"},
+		{"zh-CN", "怎么交班", "duty"},
 		{"zh-CN", "导出Excel", "find"},
-		{"zh-CN", "添加同事", "colleague"},
+		{"zh-CN", "添加同事", "administration"},
 		{"en", "12345 tickets", "tickets"},
-		{"en", "how do I hand over", "handover"},
+		{"en", "how do I hand over", "duty"},
 	} {
 		html, err := Search(c.lang, c.query)
 		if first := results.FindSubmatch(html); err != nil || first == nil || string(first[1]) != c.page {
