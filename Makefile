@@ -153,6 +153,7 @@ check-lint: weights ui/node_modules/.installed ## the other linters, and the con
 	nice $(GO) mod tidy -diff
 	$(LESS_GC) nice packaging/test/go.sh lint
 	$(LESS_GC) nice $(call tool,lint) ./...
+	nice $(call tool,actionlint) .github/workflows/*.yml
 	cd ui && nice npm run lint
 
 check-go: ui setup font ## the long Go tests, and those that need root, system packages or the built pages
