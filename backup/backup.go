@@ -1,6 +1,11 @@
-// Package backup makes, proves and restores archives of a box: one file,
-// sealed to a key whose private half is only on the printed emergency
-// sheet. It knows files and manifests, not what they mean.
+// Package backup writes, verifies and restores archives of a box. An archive is one file, encrypted for a key whose
+// private half is only on the printed emergency sheet. The manual's backup.md describes the format. A restore unpacks
+// into a temporary directory and renames it once everything is verified and synced.
+//
+// Snapshot in node/internal/system/upkeep chooses the files. It leaves out derived data, other archives, and whatever
+// must not go back in time or start again: Raft's log and votes, sessions, the backup's destination, upgrade plans and
+// requests to join. Of local.db it takes the rows that package localdb declares as kept. It copies them before it reads
+// the journal's end, so a fact that moves meanwhile is in at least one of the two.
 //
 // It is exported for the other folders of this module, and promises nothing to other programs.
 package backup

@@ -1,7 +1,11 @@
-// Package engine runs one member of the county's Raft group: hashicorp/raft
-// v1.8.0 with the remedies for the defects that the county's faults hit.
-// Whoever uses it proposes commands and implements a StateMachine; it never
-// sees raft's own types but names and streams. See DESIGN.md.
+// Package engine runs one member of the county's Raft group: hashicorp/raft v1.8.0, with workarounds for its defects.
+// Its user proposes commands and implements a StateMachine. ../DESIGN.md lists the main workarounds and the rules R1 to
+// R13.
+//
+// After ErrUnknown a command may still reach the log, so the state machine must recognise a retry. A member that has
+// lost its state takes a new ServerID, because a voter that forgets a vote could vote twice. Raft's LogCache is not
+// used, since it hides error types and is bounded by entries instead of bytes. Everything blocks on channels, so tests
+// run whole clusters in virtual time.
 //
 // It is exported for the other folders of this module, and promises nothing to other programs.
 package engine

@@ -1,9 +1,12 @@
-// Package history keeps what the county has agreed, for ever: every entry
-// of the order with the bytes of its operations and their signature, in
-// files that are the same byte for byte on every box. Key frames lie in
-// files beside them, since they can be erased.
+// Package history keeps every entry of the county's log that changed something, for ever. Its segments contain no
+// verdicts, padding or local times, and are byte-identical on every box. A position therefore means the same
+// everywhere, and replaces Raft's snapshots. Key frames can be erased, so they are in separate files, and erasing needs
+// no agreement.
 //
-// The format is fixed for ever, see DESIGN.md.
+// The store saves the position in the transaction that applies the records, after Append has synced them. Anything
+// before it that is missing or does not match the hash is damage, and is never truncated. Whole records after it are
+// agreed too, and are applied. Only a torn tail is truncated, and comes again from the log. Key frames are synced
+// first, so a whole record has all of its frames; at a torn tail, frames without a record are truncated too.
 //
 // It is exported for the other folders of this module, and promises nothing to other programs.
 package history
@@ -477,7 +480,19 @@ func (h *History) Close() error {
 	return h.release()
 }
 
-// Layout, see DESIGN.md.
+// The format is fixed for ever. history/county holds pairs of files, <index of the first record>.seg and .keys.
+// Integers are big-endian, sizes are in bytes, and checksums are CRC32C.
+//
+//	.seg    "FQHIST1\n" | cluster (16) | first index (8) | hash of everything before (33) | zeros | at 76: checksum (4)
+//	record  "FQHR" | kind (1) | zero (1) | level (2) | items (4) | total length (4) | generation (4) | index (8) |
+//	        term (8) | checksum (4) | signature, then items, each as length (4) and bytes | checksum of all (4)
+//	.keys   "FQHKEY1\n" | first index (8) | checksum (4)
+//	group   "FQHK" | generation (4) | index (8) | term (8) | length of the frames (4) | checksum (4) |
+//	        key frames as in the journal, each as length (4), own checksum (4) and bytes
+//
+// Kind and level are the command's; kind 255 is a Raft configuration. The items are a range's operations, with the
+// signature of its head, or a decision, or a control. hash(n) = SHA-256(hash(n-1), record n). A segment ends with the
+// record that brings it to 16 MiB. A group without a record has frames of operations that were ordered earlier.
 const (
 	segmentMagic = "FQHIST1\n"
 	keysMagic    = "FQHKEY1\n"

@@ -1,9 +1,14 @@
-// Package journal makes operations durable: groups appended to segment
-// files, one sync per group, then the answer. The journals are the truth
-// for content; everything else on a box can be rebuilt from them.
+// Package journal is a box's append-only log of its own operations, written in groups with one sync and one signature
+// each. Everything else on a box can be rebuilt from the journals.
 //
-// The journal knows operations as bytes. Its format is fixed for ever, see
-// DESIGN.md.
+// Space is zeroed in advance, and writers refuse operations with runs of zeros. So a last group after the store's
+// position is truncated only if it is provably unfinished: the file ends inside it, or its end mark or a whole sector
+// is zero. This assumes that a disk writes a sector whole or not at all. Any other mismatch is damage: nothing is
+// truncated, and the box does not start.
+//
+// A failed write or sync ends the process, except for ErrFull. The page cache may then hold data that is not on disk,
+// so opening copies the groups that the store lacks into a new segment, and erasing rewrites frames that already read
+// as erased.
 //
 // It is exported for the other folders of this module, and promises nothing to other programs.
 package journal
@@ -25,6 +30,20 @@ import (
 	"github.com/fengqiao/fengqiao/cluster/envelope/frame"
 )
 
+// The format is fixed for ever. Segments are journal/<incarnation>/<first seq>.seg, and move unchanged to history/ when
+// finished. Integers are big-endian, sizes are in bytes, and checksums are CRC32C.
+//
+//	segment  "FQJSEG1\n" | version (2) | origin (33) | incarnation (4) | first seq (8) |
+//	         hash of the operation before (33) | zeros | at 508: checksum (4)
+//	group    "FQGR" | version (2) | flags (2) | total length (4) | count (4) | first seq (8) | last seq (8) |
+//	         bytes of operations (4) | bytes of key frames (4) | checksum (4) |
+//	         operations, each as length (4) and bytes | key frames, each as length (4), own checksum (4) and bytes |
+//	         head: hash of the last operation (33), signature (65) |
+//	         checksum of header, operations and head (4) | "FQEND\xf0\x9f\n"
+//
+// A segment ends where the next of its incarnation begins; later groups in it are ignored, and zeroed by an erasure.
+// Key frames have at most 500 bytes and are outside the group's checksum, so that they can be erased in place. One
+// counts as erased when its bytes are zeros or its checksum is that of zeros.
 const (
 	segmentMagic  = "FQJSEG1\n"
 	groupMagic    = "FQGR"

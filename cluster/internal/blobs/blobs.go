@@ -1,6 +1,6 @@
-// Package blobs carries sealed attachments from box to box, each in pieces
-// that survive broken lines and restarts, and proves them by the hash that
-// names them. It knows neither who may have one nor where it is kept.
+// Package blobs transfers encrypted attachments between boxes. A download resumes from any box, and becomes visible
+// only when its hash matches. node/internal/core/files decides who keeps a file and who may have it. ../../DESIGN.md
+// explains that, and ../link/DESIGN.md has the messages.
 package blobs
 
 import (

@@ -1,10 +1,9 @@
-// Package raftstore keeps what a member of the county's Raft group must not
-// forget: its log in segments that are only appended to, and in a small file
-// beside them its term and its vote, and the name under which it promised them.
+// Package raftstore keeps a Raft member's log in append-only segments, and its term, vote and name in a small file
+// beside them. A store is created only on request, because silently creating one would forget votes.
 //
-// It is made for hashicorp/raft v1.8.0 and mends what that leaves to its
-// stores: no gap can stand in the log (issue 697), and a vote is written
-// with its term or not at all (issue 661). See ../DESIGN.md.
+// It is made for hashicorp/raft v1.8.0: the log can have no gap (issue 697), and a vote is written with its term or not
+// at all (issue 661). Neither raft-wal v0.4.2 nor raft-boltdb v2.3.1 builds with that version or fixes 661. raft-wal
+// also stops for good at the gap left by a crash after a snapshot, and bbolt syncs twice per append.
 package raftstore
 
 import (

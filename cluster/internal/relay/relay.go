@@ -1,6 +1,6 @@
-// Package relay keeps what other boxes said and the county has not ordered
-// yet: signed ranges as they came, synced before anybody is shown them. What
-// is lost here can be fetched again from whoever said it.
+// Package relay stores other boxes' operations that the county has not ordered yet, as the signed ranges that arrived.
+// A range is synced before it is shown or acknowledged. Of two operations under one number the first is kept, and the
+// order decides later. What is lost here can be fetched again from its origin. See ../../DESIGN.md.
 package relay
 
 import (
