@@ -1,7 +1,13 @@
 import vue from 'eslint-plugin-vue'
 import ts from 'typescript-eslint'
 
-/** Forbids imports whose path fits a pattern, both static and dynamic ones. */
+/** The only files that may use Element Plus. */
+const wrappers = ['src/kit/{ChoiceSelect,DatePicker,TreeView}.vue', 'src/kit/element.ts']
+const useTheKit = 'Use a native control with the classes of shared/base.css, or a component of the kit.'
+const elementPlus = { regex: '^@?element-plus', message: useTheKit }
+const features = { regex: '^(\\.\\./)+features/', message: 'The shell imports no feature; give the page a slot (kit/slots.ts).' }
+
+/** Forbids imports whose path fits a pattern, both static and dynamic ones. For a file, the last call that names it counts. */
 const forbid = (files, patterns) => ({
   files,
   ignores: ['**/*.test.ts'],
@@ -20,10 +26,9 @@ export default ts.config(
     rules: {
       'vue/multi-word-component-names': 'error',
       'vue/no-v-html': 'error',
-      // The kit has one table, one dialog, one shape of tabs and one loading state.
-      'vue/no-restricted-html-elements': ['error', 'el-table', 'el-dialog', 'el-tabs', 'el-skeleton'],
+      'vue/no-restricted-syntax': ['error', { selector: 'VElement[rawName=/^(el-|El[A-Z])/]', message: useTheKit }],
       // One that was not imported is drawn as nothing, without a word.
-      'vue/no-undef-components': ['error', { ignorePatterns: ['^el-', '^El', '^Router'] }],
+      'vue/no-undef-components': ['error', { ignorePatterns: ['^Router'] }],
       'vue/no-unused-refs': 'error',
       'vue/no-unused-properties': 'error',
       'vue/no-unused-emit-declarations': 'error',
@@ -35,13 +40,15 @@ export default ts.config(
       'vue/singleline-html-element-content-newline': 'off',
     },
   },
+  forbid(['src/**'], [elementPlus]),
   forbid(['src/features/**'], [
+    elementPlus,
     { regex: '^\\.\\./[^.]', message: 'Features know nothing of one another; what two need stands in shared.' },
     { regex: '^(\\.\\./)+(console|phone)/', message: 'A feature imports neither console nor phone; it fills their slots.' },
   ]),
-  forbid(['src/{console,phone,kit,forms,list,inbox,shared}/**'], [
-    { regex: '^(\\.\\./)+features/', message: 'The shell imports no feature; give the page a slot (kit/slots.ts).' },
-  ]),
+  forbid(['src/{console,phone,kit,forms,list,inbox,shared}/**'], [elementPlus, features]),
+  forbid(wrappers, [features]),
+  { files: wrappers, rules: { 'vue/no-restricted-syntax': 'off' } },
   {
     files: ['e2e/**'],
     ignores: ['e2e/{launch,contexts}.mjs', 'e2e/{bench,clicks,frames,heap,latency,phone,screen,still}.mjs'], // The latter are benchmarks.

@@ -1,6 +1,4 @@
 import vue from '@vitejs/plugin-vue'
-import { ElementPlusResolver } from 'unplugin-vue-components/resolvers'
-import components from 'unplugin-vue-components/vite'
 import { defineConfig } from 'vite'
 import { budget } from './scripts/budget.mjs'
 import { chunks } from './scripts/chunks.mjs'
@@ -22,8 +20,7 @@ const addresses = {
 }
 
 export default defineConfig({
-  plugins: [addresses, vue(), components({ dirs: [], dts: false, resolvers: [ElementPlusResolver({ importStyle: 'css' })] }),
-    offline, budget],
+  plugins: [addresses, vue(), offline, budget],
   define: { __VUE_PROD_DEVTOOLS__: false },
   build: {
     outDir: 'dist',

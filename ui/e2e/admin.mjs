@@ -151,7 +151,7 @@ export default async function ({ url, context, signIn, test }) {
     await until('closed', isClosed)
     await admin.getByText('更正', { exact: true }).click()
     await admin.getByRole('button', { name: '恢复单位' }).click()
-    await admin.locator('.el-popconfirm:visible .el-button--primary').click()
+    await admin.getByRole('dialog').getByRole('button', { name: '确定' }).click()
     await until('open again', async () => !await isClosed())
     await admin.context().close()
   })

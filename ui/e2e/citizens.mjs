@@ -50,7 +50,7 @@ async function complaint({ test, open, duty, find, citizen, messages }) {
     await desk.locator('.actions .btn.main', { hasText: '重办' }).waitFor()
     await openMore(desk, '核实结果')
     await desk.keyboard.press('Control+Enter')
-    await desk.locator('.step .el-form-item__error', { hasText: '不再重办的理由' }).waitFor()
+    await desk.locator('.step .field-error', { hasText: '不再重办的理由' }).waitFor()
     await look(desk, 'citizens-dissatisfied')
     await button(desk.locator('.step'), '取消').click()
     await act(desk, '核实不通过，重办', async () => {

@@ -43,7 +43,7 @@ export default async function ({ url, context, signIn, test }) {
       await hands.press('Tab')
     }
     await focusIn(duty, 'f-type')
-    await duty.locator('.el-form-item', { hasText: '按事由推荐' }).getByText('矛盾劝解').waitFor()
+    await duty.locator('.form-field', { hasText: '按事由推荐' }).getByText('矛盾劝解').waitFor()
     await hands.press('Tab')
     await hands.press('ArrowRight')
     await until('the police first, with the reason', async () => /派出所[^]*动手/.test(await duty.locator('.units .btn').first().innerText()))
@@ -112,7 +112,7 @@ export default async function ({ url, context, signIn, test }) {
       await still('the scale', duty.locator('#f-scale'))
       await duty.keyboard.press('Tab')
       await duty.keyboard.press('ArrowLeft')
-      const chosen = await duty.locator('#f-urgency .is-active, .el-select:has(#f-scale)').allInnerTexts()
+      const chosen = await duty.locator('#f-urgency :checked + span, .el-select:has(#f-scale)').allInnerTexts()
       assert(chosen.map((x) => x.trim()).join() === '紧急,个体性事件', `the keys chose ${chosen}`)
     }
   })
@@ -123,7 +123,7 @@ export default async function ({ url, context, signIn, test }) {
     const learned = duty.getByRole('region', { name: '参考以往事项' })
     // No word of the township's own responsibilities stands in this subject.
     await begin('乐山村老人要代办社保卡，13905850666')
-    await duty.locator('.el-form-item', { hasText: '摘自事由' }).getByText('乐山村').waitFor()
+    await duty.locator('.form-field', { hasText: '摘自事由' }).getByText('乐山村').waitFor()
     assert(await duty.inputValue('#f-reporter_phone') === '13905850666', 'the telephone was not picked out')
     await learned.getByRole('group', { name: '可能的类别' }).getByRole('link', { name: '老人代办社保卡' }).first().waitFor()
     await duty.locator('.units .btn', { hasText: '以往相似事项' }).first().waitFor()

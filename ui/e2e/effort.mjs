@@ -5,7 +5,7 @@ import { assert } from './kit.mjs'
 
 function watchForms() {
   window.formWatcher?.disconnect()
-  const open = () => [...document.querySelectorAll('dialog[open], .el-dialog, [data-form]')].filter((e) => e.getClientRects().length)
+  const open = () => [...document.querySelectorAll('dialog[open], [data-form]')].filter((e) => e.getClientRects().length)
   const seen = new WeakSet()
   window.formsSeen = 0
   const count = () => {

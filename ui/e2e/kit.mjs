@@ -54,6 +54,9 @@ export async function choose(p, id, words, within = p) {
   await unfold(control)
   await control.waitFor({ timeout: patience })
   if ((await control.getAttribute('role')) === 'radiogroup') return control.getByText(words, { exact: true }).click()
+  if (await control.evaluate((e) => e.matches('select'))) {
+    return control.selectOption({ label: (await control.locator('option', { hasText: words }).first().textContent()).trim() })
+  }
   const list = p.locator(`[id="${await control.getAttribute('aria-controls')}"]`)
   // Vue leaves a list on the screen that is opened and closed within two frames while it still fades out, so that must end first.
   if ((await control.getAttribute('aria-expanded')) === 'false') await list.waitFor({ state: 'hidden', timeout: patience })
@@ -86,7 +89,7 @@ export async function pick(input, files) {
 }
 
 /** tick sets a box of the open dialog by its words. */
-export const tick = (p, words) => p.locator('.step .el-checkbox', { hasText: words }).first().click({ timeout: patience })
+export const tick = (p, words) => p.locator('.step .check', { hasText: words }).first().click({ timeout: patience })
 
 const detailsOf = (p, step) => p.locator('.actions').getByRole('button', { name: `${step}：填写详情`, exact: true })
 /** Finds the button of a step: in the head, in a banner, in the menu, or under one of the menu's tasks. */
@@ -141,7 +144,7 @@ async function confirm(p, fill = async () => {}) {
   try {
     await p.waitForSelector('.step', { state: 'detached', timeout: patience })
   } catch {
-    throw new Error(`refused: ${(await p.locator('.step .error, .step .el-form-item__error').allInnerTexts()).join(' ')}`)
+    throw new Error(`refused: ${(await p.locator('.step .error, .step .field-error').allInnerTexts()).join(' ')}`)
   }
 }
 

@@ -241,9 +241,7 @@ async function lost(p, where) {
 function cut() {
   for (const list of document.querySelectorAll('.el-popper')) list.style.display = 'none' // it was made as wide as its field had been
   const root = document.documentElement
-  const out = [root, ...document.querySelectorAll('.el-overlay-dialog')]
-    .filter((e) => e.scrollWidth > innerWidth)
-    .map((e) => `${e.scrollWidth - innerWidth} px too wide`)
+  const out = root.scrollWidth > innerWidth ? [`${root.scrollWidth - innerWidth} px too wide`] : []
   const walker = document.createTreeWalker(document.body, NodeFilter.SHOW_TEXT)
   const range = document.createRange()
   while (walker.nextNode()) {
@@ -256,7 +254,7 @@ function cut() {
       const { overflowX } = getComputedStyle(e)
       const edge = e.getBoundingClientRect()
       // it can be scrolled to, or is for screen readers
-      if (['auto', 'scroll'].includes(overflowX) || edge.width < 2 || e.matches('.el-table__header-wrapper')) break
+      if (['auto', 'scroll'].includes(overflowX) || edge.width < 2) break
       if (overflowX !== 'visible' && (r.right > edge.right + 2 || r.left < edge.left - 2)) {
         out.push(`“${text.slice(0, 40)}” is cut`)
         break
@@ -269,9 +267,9 @@ function cut() {
 /** chinese lists what stands in Chinese in the frame, headings, labels and
  *  buttons. Names of people, places and matters stay as they are written. */
 function chinese() {
-  const own = 'nav a, nav p, h1, h2, h3, th, label, button:not(.facets button), .el-form-item__label, [role=tab], .tools, .bell b'
+  const own = 'nav a, nav p, h1, h2, h3, th, label, button:not(.facets button), .field-label, [role=tab], .tools, .bell b'
   const data =
-    '.rows, .el-tree, td, tbody th, .incoming, .onduty dd, .who, .brand b, .demo, .el-radio-group, ' +
+    '.rows, .el-tree, td, tbody th, .incoming, .onduty dd, .who, .brand b, .demo, [role=radiogroup], ' +
     '.el-select__selected-item, .alarm, .running, .fill-side .cut, button.bare.line, .list button, ' +
     '.page [lang=zh-CN], button.bar, .findings .bare, .units, p.said, .recurring, .tiles > .bare:not(.tile), ' +
     '.score h2, .score h3, .schemes [aria-pressed], .round h2, .round [title], .round progress, form header h1'
@@ -279,7 +277,8 @@ function chinese() {
   const seen = new Set()
   for (const e of document.querySelectorAll(own)) {
     if (e.closest(data) || e.textContent.trim() === '中文') continue
-    const text = e.textContent.replace(place, '').trim()
+    const options = e.querySelector('select.input')?.textContent ?? '' // They are data.
+    const text = e.textContent.replace(options, '').replace(place, '').trim()
     if (/[\u4e00-\u9fff]/.test(text)) seen.add(text.slice(0, 40))
   }
   for (const e of document.querySelectorAll('input, textarea, [aria-label], [title]')) {

@@ -49,11 +49,9 @@ export default async function ({ context, signIn, test }) {
     await admin.locator('#r-more').click()
     const last = (await admin.locator('[id^=r-f]').count()) - 1
     await admin.locator(`#r-f${last}`).fill('愿意提供')
-    await admin.locator('.el-select', { has: admin.locator(`#r-k${last}`) }).click()
-    await admin.locator('.el-select-dropdown__item:visible', { hasText: '选几项' }).click()
+    await choose(admin, `r-k${last}`, '选几项')
     await admin.locator(`#r-o${last}-0`).fill('热饭')
-    await admin.locator('.el-select', { has: admin.locator('#r-menu') }).click()
-    await admin.locator('.el-select-dropdown__item:visible', { hasText: '紧跟' }).click()
+    await choose(admin, 'r-menu', '紧跟')
     await admin.getByRole('button', { name: '启用' }).click()
     await admin.getByText('“爱心商户”已启用').waitFor()
 

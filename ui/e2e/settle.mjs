@@ -23,7 +23,7 @@ async function submit(p, words) {
   assert(y + height <= viewport.height && (await send.innerText()).includes(words), `${words} is not on the screen`)
   await send.click()
   await p.waitForSelector('.step', { state: 'detached' }).catch(async () => {
-    throw new Error(`${words}: ${(await p.locator('.step .error, .step .el-form-item__error').allInnerTexts()).join(' ')}`)
+    throw new Error(`${words}: ${(await p.locator('.step .error, .step .field-error').allInnerTexts()).join(' ')}`)
   })
 }
 /** Returns the text of the paper behind a link of the case's notice. */
@@ -189,7 +189,7 @@ async function longWay({ url, context, signIn, test }) {
     holds(await print(p, '打印全部文书', 'revised'), '当场经村会计付清流转费人民币壹仟贰佰捌拾元伍角（¥1,280.50）')
     await act(p, '确认已签字盖章', async () => { // The form behind the button takes the signatures one by one.
       assert((await p.inputValue('#f-agreed_on')) === day, 'the date of the agreement is asked again')
-      for (const n of [0, 1]) await p.locator('.step .item').nth(n).locator('.el-checkbox', { hasText: '已在协议上签字' }).click()
+      for (const n of [0, 1]) await p.locator('.step .item').nth(n).locator('.check', { hasText: '已在协议上签字' }).click()
       await tick(p, '调解员已签名')
       await tick(p, '已加盖调委会印章')
     })
@@ -201,7 +201,7 @@ async function longWay({ url, context, signIn, test }) {
     await file('司法确认有关材料', () => write(p, doc('judicial_confirmation', 'court'), '枫桥人民法庭'))
     await act(p, '申请司法确认', async () => {
       assert((await p.inputValue('#f-confirmation_applied_on')) === day, 'the date of the application is asked again')
-      assert((await p.locator('.step .el-checkbox', { hasText: '已核对' }).count()) === 1, 'one check has two ticks')
+      assert((await p.locator('.step .check', { hasText: '已核对' }).count()) === 1, 'one check has two ticks')
       await tick(p, '已核对')
       await tick(p, '双方共同申请')
     })
@@ -209,7 +209,7 @@ async function longWay({ url, context, signIn, test }) {
     await act(p, '履行完毕')
     await openMore(p, '结案')
     await p.locator('.step .note', { hasText: '缺第 7 项' }).waitFor()
-    assert((await p.locator('.step .el-checkbox', { hasText: '民转刑' }).count()) === 1, 'one fact has two ticks')
+    assert((await p.locator('.step .check', { hasText: '民转刑' }).count()) === 1, 'one fact has two ticks')
     await submit(p, '结案')
     holds(await p.locator('.dossier').innerText(), '材料不齐')
     await look(p, 'settle-lacking')

@@ -27,14 +27,14 @@ export default async function ({ url, context, signIn, test }) {
       await accessible(p, `the form "${name}" of a group`)
       await p.locator('.step .send').click()
       await p.waitForSelector('.step', { state: 'detached' }).catch(async () => {
-        throw new Error(`${name}: ${await p.locator('.step .error, .step .el-form-item__error').allInnerTexts()}`)
+        throw new Error(`${name}: ${await p.locator('.step .error, .step .field-error').allInnerTexts()}`)
       })
     }
 
     await press('受理')
     await p.locator('.step .note', { hasText: '情绪激动' }).waitFor()
     assert(!(await p.inputValue('#f-facts')), 'the note of the desk is proposed as the facts')
-    assert(!(await p.locator('.el-form-item:has(#f-type)').innerText()).includes('其他'), 'the type "other" is preselected')
+    assert(!(await p.locator('.form-field:has(#f-type)').innerText()).includes('其他'), 'the type "other" is preselected')
     await p.fill('#f-parties-1-name', '示例纺织有限公司')
     await choose(p, 'f-parties-1-kind', '法人或其他组织')
     await choose(p, 'f-parties-1-consent', '同意调解')

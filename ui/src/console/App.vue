@@ -1,13 +1,10 @@
 <script setup lang="ts">
-import { computed } from 'vue'
 import { useRouter } from 'vue-router'
-import enElement from 'element-plus/es/locale/lang/en'
-import zhElement from 'element-plus/es/locale/lang/zh-cn'
 import StepLayer from '../forms/StepLayer.vue'
 import { mustStart } from '../shared/admin/start'
 import { useApp } from '../shared/app'
 import { askEarly } from '../shared/early'
-import { lang, t } from '../shared/i18n'
+import { t } from '../shared/i18n'
 import { silent, useSound } from '../shared/sound'
 import { useBell } from '../shared/stores/bell'
 import { useModules } from '../shared/stores/modules'
@@ -28,7 +25,6 @@ const workbench = useWorkbench()
 workbench.brief = true
 const bell = useBell()
 const modules = useModules()
-const locale = computed(() => (lang.value === 'en' ? enElement : zhElement))
 
 function refresh() {
   // The bar keeps the alarms it knows; the state of the line is shown.
@@ -55,24 +51,21 @@ router.afterEach((to, from) => { if (ready.value && to.path !== from.path) void 
 </script>
 
 <template>
-  <!-- '' is a choice of its own in filters ("all"), not the lack of one. -->
-  <el-config-provider :locale="locale" :button="{ autoInsertSpace: false }" :empty-values="[undefined, null]">
-    <SignIn v-if="session.signInNeeded && !ready" />
-    <main v-else-if="problem && !ready" class="boot">
-      <div class="card">
-        <p class="error" role="alert">{{ problem }}</p>
-        <p><button type="button" class="btn main" @click="start">{{ t('common.retry') }}</button></p>
-      </div>
-    </main>
-    <template v-else-if="ready">
-      <AppShell :class="{ closed: session.signInNeeded }" />
-      <StepLayer />
-      <div v-if="session.signInNeeded" class="backdrop">
-        <p v-if="silent" class="note" role="status">▲ {{ t('alarm.silent') }}</p>
-        <SignIn over />
-      </div>
-    </template>
-  </el-config-provider>
+  <SignIn v-if="session.signInNeeded && !ready" />
+  <main v-else-if="problem && !ready" class="boot">
+    <div class="card">
+      <p class="error" role="alert">{{ problem }}</p>
+      <p><button type="button" class="btn main" @click="start">{{ t('common.retry') }}</button></p>
+    </div>
+  </main>
+  <template v-else-if="ready">
+    <AppShell :class="{ closed: session.signInNeeded }" />
+    <StepLayer />
+    <div v-if="session.signInNeeded" class="backdrop">
+      <p v-if="silent" class="note" role="status">▲ {{ t('alarm.silent') }}</p>
+      <SignIn over />
+    </div>
+  </template>
 </template>
 
 <style scoped>

@@ -1,7 +1,6 @@
 import { createApp } from 'vue'
 import { createRouter, createWebHistory, type RouteLocationNormalized } from 'vue-router'
 import '../shared/base.css'
-import './theme.css'
 import './layout.css'
 import { renewed } from '../shared/app'
 import { followDemoLink } from '../shared/demolink'

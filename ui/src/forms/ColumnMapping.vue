@@ -1,6 +1,7 @@
 <script setup lang="ts">
 // The one mapping screen: for each column or JSON path of a sample, the field that it holds.
 import { computed } from 'vue'
+import ChoiceSelect from '../kit/ChoiceSelect.vue'
 import DataTable from '../kit/DataTable.vue'
 import type { Column } from '../kit/table'
 import { t } from '../shared/i18n'
@@ -20,6 +21,10 @@ const props = defineProps<{
 const emit = defineEmits<{ choose: [index: number, field: string] }>()
 
 const title = (key: string) => props.fields.find((f) => f.key === key)?.title ?? key
+const choices = computed(() => [
+  { value: '', text: props.leave },
+  ...props.fields.map((f) => ({ value: f.key, text: f.required ? `${f.title} *` : f.title })),
+])
 const rows = computed(() => props.columns.map((c, index) => ({ ...c, index })))
 const shown = computed<Column<Row>[]>(() => [
   { id: 'header', title: t('import.column'), width: '22%' },
@@ -33,13 +38,10 @@ const shown = computed<Column<Row>[]>(() => [
   <DataTable :label="t('import.field')" :columns="shown" :rows="rows" :row-key="(r) => `${r.index}`">
     <template #header="{ row }"><span class="value" :title="row.header">{{ row.header }}</span></template>
     <template #field="{ row }">
-      <el-select
-        :model-value="row.field" class="choice" filterable :placeholder="leave" :disabled="disabled" :aria-label="row.header"
-        @change="(v: string) => emit('choose', row.index, v)"
-      >
-        <el-option value="" :label="leave" />
-        <el-option v-for="f in fields" :key="f.key" :value="f.key" :label="f.required ? `${f.title} *` : f.title" />
-      </el-select>
+      <ChoiceSelect
+        :model-value="row.field" class="choice" complete required :choices="choices" :placeholder="leave" :disabled="disabled"
+        :label="row.header" @update:model-value="emit('choose', row.index, $event as string)"
+      />
       <button
         v-if="!row.field && row.proposed" type="button" class="btn link small" :disabled="disabled"
         @click="emit('choose', row.index, row.proposed)"

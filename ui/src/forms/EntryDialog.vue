@@ -58,7 +58,7 @@ useSubmitKey(save)
 <template>
   <ModalDialog wide :title="title" @close="emit('close')">
     <div ref="body" :data-kind="kind">
-      <el-form label-position="top" class="fields" @submit.prevent>
+      <form class="fields" @submit.prevent>
         <FieldInput
           v-for="f in fields"
           :key="f.key"
@@ -69,7 +69,7 @@ useSubmitKey(save)
           :required="f.required"
           @change="(p, v) => (values = { ...values, [p]: v })"
         />
-      </el-form>
+      </form>
     </div>
     <template #footer>
       <button type="button" class="btn" @click="emit('close')">{{ t('common.cancel') }}</button>

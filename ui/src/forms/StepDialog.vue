@@ -1,6 +1,7 @@
 <script setup lang="ts">
 import { computed, nextTick, onMounted, ref, shallowRef, watch } from 'vue'
 import FeatureSlot from '../kit/FeatureSlot.vue'
+import FormField from '../kit/FormField.vue'
 import ModalDialog from '../kit/ModalDialog.vue'
 import { say } from '../shared/i18n'
 import { useStep, type Given, type StepBody } from '../shared/step'
@@ -30,7 +31,7 @@ const about = props.alike ? t('bulk.count', { n: props.alike }) : [props.record.
 const body = ref<HTMLElement>()
 const late = ref(false) // it was not just now
 watch(() => props.record, step.moved)
-const fitting = 'input:not([type=hidden]), textarea'
+const fitting = 'input:not([type=hidden]), textarea, select'
 onMounted(() => nextTick(() => (body.value?.querySelector<HTMLElement>(fitting) ?? document.getElementById('step-wording'))?.focus()))
 
 function sendTo(unit: string) {
@@ -80,7 +81,7 @@ if (!props.alike) void step.narrow()
 
 <template>
   <ModalDialog class="step" wide :title="title" @close="emit('close')">
-    <el-form label-position="top" class="pile" @submit.prevent>
+    <form class="pile" @submit.prevent>
       <StepIntro
         :about="about" :record="alike ? undefined : record" :action="action" :accusing="step.accusing" :danger="step.danger"
         :reviewed="alike ? [] : reviewed"
@@ -98,13 +99,15 @@ if (!props.alike) void step.narrow()
         <AskList v-for="ask in lists" :key="ask.key" :ask="ask" :step="step" />
 
         <StepAnswer v-if="declared && !answerLast" v-model="answer" :declared="declared" :error="errors.answer" />
-        <el-form-item
-          v-if="action.note" class="whole" :label="noteTitle" label-for="step-note"
-          :required="action.note === 'required'" :error="errors.note"
+        <FormField
+          v-if="action.note" class="whole" :label="noteTitle" control="step-note" :required="action.note === 'required'"
+          :error="errors.note"
         >
-          <el-input id="step-note" v-model="note" type="textarea" :rows="action.note === 'required' ? 3 : 2" maxlength="4000" />
+          <textarea
+            id="step-note" v-model="note" class="input" :rows="action.note === 'required' ? 3 : 2" maxlength="4000" autocomplete="off"
+          />
           <StepPhrases v-model="note" field="step-note" />
-        </el-form-item>
+        </FormField>
         <StepAnswer v-if="declared && answerLast" v-model="answer" :declared="declared" :error="errors.answer" />
       </div>
       <details v-if="folded.length" class="rest" :open="unfolded" @toggle="unfolded = ($event.target as HTMLDetailsElement).open">
@@ -116,7 +119,7 @@ if (!props.alike) void step.narrow()
       <div v-if="step.whenField && (late || inputs.start)" class="fields">
         <FieldInput :field="step.whenField" path="start" :values="inputs" :errors="errors" @change="step.setInput" />
       </div>
-    </el-form>
+    </form>
     <template #footer>
       <button v-if="step.whenField && !late && !inputs.start" type="button" class="btn link late" @click="late = true">
         {{ t('step.late') }}
@@ -142,7 +145,7 @@ if (!props.alike) void step.narrow()
 <style scoped>
 .fields { display: grid; grid-template-columns: repeat(auto-fill, minmax(240px, 1fr)); gap: 22px 16px; padding-bottom: 10px; }
 /* A field's error stands in the gap below it. */
-.fields > .el-form-item :deep(.el-form-item__error) { position: absolute; z-index: 1; padding-top: 2px; background: var(--card); }
+.fields > .form-field :deep(.field-error) { position: absolute; z-index: 1; padding-top: 2px; background: var(--card); }
 .whole { grid-column: 1 / -1; }
 small { margin-left: 6px; font-size: 13px; font-weight: 400; }
 summary { padding-bottom: 6px; color: var(--brand); cursor: pointer; }

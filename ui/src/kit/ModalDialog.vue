@@ -2,9 +2,10 @@
 // The dialog of console and phone. It is open while it is mounted, and only its body scrolls, so the footer stays in view.
 // The slot `notes` hangs below the footer, so that a note that arrives while somebody types moves nothing.
 // A native modal dialog covers everything else, so it steps back while somebody has to sign in.
-import { onBeforeUnmount, ref, watchPostEffect } from 'vue'
+import { onBeforeUnmount, provide, ref, watchPostEffect } from 'vue'
 import { t } from '../shared/i18n'
 import { useSession } from '../shared/stores/session'
+import { enclosingDialog } from './popups'
 
 defineProps<{ title: string; wide?: boolean; widest?: boolean }>()
 const emit = defineEmits<{ close: [] }>()
@@ -15,24 +16,14 @@ watchPostEffect(() => {
   else if (!dialog.value?.open) dialog.value?.showModal()
 })
 
-// Element Plus puts the menus of selects and date pickers into one container in the body, where the dialog would cover them.
-const menus = () => document.querySelector('[id^=el-popper-container]')
-function borrowMenus() {
-  const container = menus()
-  if (container && container.parentElement !== dialog.value) dialog.value?.append(container)
-}
-onBeforeUnmount(() => {
-  const container = menus()
-  if (container && dialog.value?.contains(container)) document.body.append(container)
-  dialog.value?.close() // This returns the focus to where it was.
-})
+provide(enclosingDialog, dialog)
+onBeforeUnmount(() => dialog.value?.close()) // This returns the focus to where it was.
 </script>
 
 <template>
   <dialog
     ref="dialog" role="dialog" :aria-label="title"
     @cancel.self.prevent="emit('close')" @close="session.signInNeeded || dialog?.open || !dialog || emit('close')"
-    @focusin.stop="borrowMenus" @pointerdown.stop="borrowMenus"
   >
     <div class="panel card" :class="{ wide, widest, noted: $slots.notes }">
       <h2 class="wrap">{{ title }}</h2>

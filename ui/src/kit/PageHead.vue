@@ -41,6 +41,5 @@ h1 { min-width: 0; overflow-wrap: anywhere; }
 }
 .about:hover { border-color: var(--brand); color: var(--brand); }
 .tools { display: flex; gap: 8px; align-items: center; flex-wrap: wrap; min-width: 0; }
-.tools :deep(.el-input) { width: 260px; }
 .hint { width: 100%; }
 </style>

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 // The conditions of the list of matters. The everyday ones are in one line, and the others unfold below it.
 import { computed, ref, watch } from 'vue'
-import ChoiceSelect from '../forms/ChoiceSelect.vue'
+import ChoiceSelect from '../kit/ChoiceSelect.vue'
 import type { Schemas } from '../shared/behind'
 import { date, say } from '../shared/i18n'
 import { useAfterPaint } from '../shared/paint'

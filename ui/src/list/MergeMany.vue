@@ -2,11 +2,11 @@
 // Several matters that are one: a person says which goes on, the others are
 // merged into it, each by a request of its own.
 import { computed, ref } from 'vue'
+import ChoiceSelect from '../kit/ChoiceSelect.vue'
 import { dateTime, t } from '../shared/i18n'
 import { useReference } from '../shared/stores/reference'
 import type { RecordView } from '../shared/types'
 import ModalDialog from '../kit/ModalDialog.vue'
-import ChoiceSelect from '../forms/ChoiceSelect.vue'
 
 const props = defineProps<{ records: RecordView[] }>()
 const emit = defineEmits<{ merge: [main: RecordView, reason: string]; close: [] }>()

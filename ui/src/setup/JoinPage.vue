@@ -1,6 +1,7 @@
 <script setup lang="ts">
 // The whole first run of a township that has a token. The county is asked first, so a wrong token leaves the box as it was.
 import { computed, ref } from 'vue'
+import FormField from '../kit/FormField.vue'
 import { api, fieldErrors, newKey } from '../shared/api'
 import { useTask } from '../shared/resource'
 import type { Sheet } from '../shared/types'
@@ -41,18 +42,19 @@ const found = () => run(async () => {
 </script>
 
 <template>
-  <el-form label-position="top" class="card page" @submit.prevent="found">
+  <form class="card page" @submit.prevent="found">
     <p class="note">{{ t('first.joinHint') }}</p>
     <div class="codes">
-      <el-form-item :label="t('setup.code')" label-for="j-code" required :error="errors.code">
-        <el-input id="j-code" v-model="code" autocomplete="off" maxlength="16" />
+      <FormField :label="t('setup.code')" control="j-code" required :error="errors.code">
+        <input id="j-code" v-model="code" class="input" autocomplete="off" maxlength="16">
         <p class="soft small">{{ t('setup.codeHint') }}</p>
-      </el-form-item>
-      <el-form-item :label="t('county.token')" label-for="j-token" required :error="errors.token ?? errors.organisation">
-        <el-input
-          id="j-token" v-model="token" type="textarea" :rows="3" maxlength="2000" spellcheck="false" :placeholder="t('county.tokenHint')"
+      </FormField>
+      <FormField :label="t('county.token')" control="j-token" required :error="errors.token ?? errors.organisation">
+        <textarea
+          id="j-token" v-model="token" class="input" :rows="3" maxlength="2000" spellcheck="false" :placeholder="t('county.tokenHint')"
+          autocomplete="off"
         />
-      </el-form-item>
+      </FormField>
     </div>
     <h2>{{ t('setup.admins') }}</h2>
     <StepAdmins v-model="admins" :errors="errors" />
@@ -61,7 +63,7 @@ const found = () => run(async () => {
       <span class="grow" />
       <button type="submit" class="btn main" :disabled="!filled || busy">{{ t('first.submit') }}</button>
     </footer>
-  </el-form>
+  </form>
 </template>
 
 <style scoped>

@@ -1,6 +1,7 @@
 <script setup lang="ts">
 // The first run of a machine that takes the place of a lost one: setup code, backup, key of the emergency sheet.
 import { ref } from 'vue'
+import FormField from '../kit/FormField.vue'
 import { api } from '../shared/api'
 import { dateTime, size, t as common } from '../shared/i18n'
 import { useTask } from '../shared/resource'
@@ -48,12 +49,12 @@ const restore = () => during('restore.running', async () => {
     <p class="soft">{{ t('restore.certificate') }}</p>
     <p><a href="/app/admin/health">{{ common('sign.in') }}</a></p>
   </section>
-  <el-form v-else label-position="top" class="card restore" @submit.prevent="found ? restore() : run(list)">
+  <form v-else class="card restore" @submit.prevent="found ? restore() : run(list)">
     <p class="note">{{ t('restore.hint') }}</p>
-    <el-form-item :label="common('setup.code')" label-for="r-code" required>
-      <el-input id="r-code" v-model="code" size="large" autocomplete="off" maxlength="16" />
+    <FormField :label="common('setup.code')" control="r-code" required>
+      <input id="r-code" v-model="code" class="input" autocomplete="off" maxlength="16">
       <p class="soft">{{ t('restore.codeHint') }}</p>
-    </el-form-item>
+    </FormField>
     <template v-if="found">
       <fieldset>
         <legend>{{ t('restore.which') }}</legend>
@@ -69,10 +70,10 @@ const restore = () => during('restore.running', async () => {
           <label>{{ t('restore.upload') }} <input type="file" accept=".fqb" :disabled="busy" @change="upload"></label>
         </p>
       </fieldset>
-      <el-form-item :label="common('setup.key')" label-for="r-key" required>
-        <el-input id="r-key" v-model="key" type="textarea" :rows="2" autocomplete="off" spellcheck="false" maxlength="300" />
+      <FormField :label="common('setup.key')" control="r-key" required>
+        <textarea id="r-key" v-model="key" class="input" :rows="2" autocomplete="off" spellcheck="false" maxlength="300" />
         <p class="soft">{{ t('restore.keyHint') }}</p>
-      </el-form-item>
+      </FormField>
     </template>
     <p v-if="doing" role="status">{{ t(doing) }}</p>
     <p v-if="problem" class="error" role="alert">{{ problem }}</p>
@@ -81,7 +82,7 @@ const restore = () => during('restore.running', async () => {
       <button v-if="found" type="submit" class="btn main" :disabled="busy || !chosen || !key.trim()">{{ t('restore.do') }}</button>
       <button v-else type="submit" class="btn main" :disabled="busy || code.trim().length < 4">{{ t('restore.find') }}</button>
     </footer>
-  </el-form>
+  </form>
 </template>
 
 <style scoped>

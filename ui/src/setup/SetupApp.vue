@@ -2,6 +2,7 @@
 // The first run: code of the terminal, organisation, the time if it is in doubt, and the
 // administrators; then the emergency sheet, shown once, to print.
 import { computed, ref } from 'vue'
+import FormField from '../kit/FormField.vue'
 import LoadState from '../kit/LoadState.vue'
 import TabBar from '../kit/TabBar.vue'
 import { api, ApiError, fieldErrors, newKey, sentence } from '../shared/api'
@@ -139,15 +140,17 @@ function enter() {
     <section v-else-if="!state.needed" class="card">{{ t('setup.already') }} <a href="/app">{{ t('sign.in') }}</a></section>
     <RestorePage v-else-if="way === 'restore'" />
     <JoinPage v-else-if="way === 'join'" v-model:admins="admins" @founded="foundedToJoin" />
-    <el-form v-else label-position="top" class="card wizard" @submit.prevent="next">
-      <el-steps :active="index" finish-status="success" align-center>
-        <el-step v-for="step in steps" :key="step" :title="t(titles[step])" />
-      </el-steps>
+    <form v-else class="card wizard" @submit.prevent="next">
+      <ol class="steps">
+        <li v-for="(step, n) in steps" :key="step" :class="{ green: n < index }" :aria-current="n === index ? 'step' : undefined">
+          <span class="mark" aria-hidden="true">{{ n < index ? '✓' : n + 1 }}</span>{{ t(titles[step]) }}
+        </li>
+      </ol>
       <div class="body">
-        <el-form-item v-if="at === 'code'" :label="t('setup.code')" label-for="s-code" required :error="errors.code">
-          <el-input id="s-code" v-model="form.code" autofocus size="large" autocomplete="off" maxlength="16" />
+        <FormField v-if="at === 'code'" :label="t('setup.code')" control="s-code" required :error="errors.code">
+          <input id="s-code" v-model="form.code" class="input" autofocus autocomplete="off" maxlength="16">
           <p class="soft">{{ t('setup.codeHint') }}</p>
-        </el-form-item>
+        </FormField>
         <StepOrganisation
           v-else-if="at === 'organisation'"
           v-model:organisation="form.organisation"
@@ -178,7 +181,7 @@ function enter() {
           {{ t(at === 'admins' ? 'setup.found' : 'setup.next') }}
         </button>
       </footer>
-    </el-form>
+    </form>
   </main>
 </template>
 
@@ -187,6 +190,10 @@ function enter() {
 header { margin-bottom: 20px; }
 .ways { margin-bottom: 14px; }
 .wizard { display: grid; gap: 20px; padding: 26px; }
+.steps { display: flex; padding: 0; color: var(--soft); list-style: none; }
+.steps li { flex: 1; padding-bottom: 8px; border-bottom: 3px solid; text-align: center; }
+.steps [aria-current] { color: var(--brand); font-weight: 600; }
+.mark { display: block; width: 26px; margin: 0 auto 4px; border: 2px solid; border-radius: 50%; line-height: 22px; }
 .body { min-height: 220px; }
 @media print {
   .noprint { display: none; }

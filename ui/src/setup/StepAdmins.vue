@@ -1,6 +1,9 @@
 <script setup lang="ts">
 // Asks whether one person or three administer the box, and who.
 import { computed } from 'vue'
+import FormField from '../kit/FormField.vue'
+import PasswordInput from '../kit/PasswordInput.vue'
+import RadioGroup from '../kit/RadioGroup.vue'
 import type { Key } from '../shared/i18n'
 import { repeats, type Admins } from './admins'
 import { t } from './words'
@@ -12,35 +15,30 @@ const people = computed(() => admins.value.people.slice(0, admins.value.sole ? 1
 
 <template>
   <div class="admins">
-    <el-form-item :label="t('admins.howMany')" :error="errors.admins">
-      <el-radio-group v-model="admins.sole">
-        <el-radio :value="true">{{ t('admins.one') }}</el-radio>
-        <el-radio :value="false">{{ t('admins.three') }}</el-radio>
-      </el-radio-group>
-    </el-form-item>
+    <FormField :label="t('admins.howMany')" :error="errors.admins">
+      <RadioGroup
+        v-model="admins.sole" :label="t('admins.howMany')"
+        :choices="[{ value: true, text: t('admins.one') }, { value: false, text: t('admins.three') }]"
+      />
+    </FormField>
     <p class="note">{{ t(admins.sole ? 'admins.oneHint' : 'setup.adminsHint') }}</p>
     <fieldset v-for="(a, i) in people" :key="a.role">
       <legend>{{ admins.sole ? t('setup.admins') : t(`setup.${a.role}` as Key) }}</legend>
       <div class="three">
-        <el-form-item :label="t('sign.user')" :label-for="`a-user-${i}`" required :error="errors[`admins/${i}/username`]">
-          <el-input :id="`a-user-${i}`" v-model="a.username" :placeholder="t('admins.userHint')" maxlength="32" autocomplete="off" />
-        </el-form-item>
-        <el-form-item
-          :label="t('sign.name')" :label-for="`a-name-${i}`" required
+        <FormField :label="t('sign.user')" :control="`a-user-${i}`" required :error="errors[`admins/${i}/username`]">
+          <input
+            :id="`a-user-${i}`" v-model="a.username" class="input" :placeholder="t('admins.userHint')" maxlength="32" autocomplete="off"
+          >
+        </FormField>
+        <FormField
+          :label="t('sign.name')" :control="`a-name-${i}`" required
           :error="repeats(admins, i) ? t('admins.samePerson') : errors[`admins/${i}/name`]"
         >
-          <el-input :id="`a-name-${i}`" v-model="a.name" maxlength="60" />
-        </el-form-item>
-        <el-form-item :label="t('sign.password')" :label-for="`a-password-${i}`" required :error="errors[`admins/${i}/password`]">
-          <el-input
-            :id="`a-password-${i}`"
-            v-model="a.password"
-            type="password"
-            show-password
-            maxlength="128"
-            autocomplete="new-password"
-          />
-        </el-form-item>
+          <input :id="`a-name-${i}`" v-model="a.name" class="input" maxlength="60" autocomplete="off">
+        </FormField>
+        <FormField :label="t('sign.password')" :control="`a-password-${i}`" required :error="errors[`admins/${i}/password`]">
+          <PasswordInput :id="`a-password-${i}`" v-model="a.password" maxlength="128" autocomplete="new-password" />
+        </FormField>
       </div>
     </fieldset>
     <p class="soft small">{{ t('setup.passwordHint') }}</p>

@@ -37,7 +37,7 @@ const probe = () => run(async () => {
       {{ t('setup.clockHint') }}
       <button type="button" class="btn small" @click="emit('again')">{{ t('common.reload') }}</button>
     </p>
-    <el-checkbox v-model="checked">{{ t('setup.clockOK') }}</el-checkbox>
+    <label class="check"><input v-model="checked" type="checkbox">{{ t('setup.clockOK') }}</label>
     <p v-if="errors.time_checked" class="error" role="alert">{{ errors.time_checked }}</p>
   </div>
 </template>

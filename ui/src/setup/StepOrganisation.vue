@@ -1,7 +1,9 @@
 <script setup lang="ts">
 // Whether this box is a township's or the county's, and which: typed in, or chosen if a list was imported.
 import { computed, ref, watch } from 'vue'
-import ChoiceSelect from '../forms/ChoiceSelect.vue'
+import ChoiceSelect from '../kit/ChoiceSelect.vue'
+import FormField from '../kit/FormField.vue'
+import RadioGroup from '../kit/RadioGroup.vue'
 import type { Organisation } from '../shared/types'
 import { t } from './words'
 
@@ -25,36 +27,38 @@ watch(level, () => (code.value = choices.value.length === 1 ? choices.value[0].v
 watch(code, (typed) => (organisation.value = typed.length === digits[level.value] ? typed.normalize('NFKC') : ''))
 const left = ref(false)
 const short = computed(() => (left.value && code.value && !organisation.value ? t('office.codeShort', { n: digits[level.value] }) : ''))
+const levels = computed(() => (['township', 'county'] as const).map((value) => ({ value, text: t(`office.${value}`) })))
 </script>
 
 <template>
   <div class="form">
-    <el-form-item :label="t('office.level')">
-      <el-radio-group v-model="level">
-        <el-radio value="township">{{ t('office.township') }}</el-radio>
-        <el-radio value="county">{{ t('office.county') }}</el-radio>
-      </el-radio-group>
-    </el-form-item>
-    <el-form-item v-if="choices.length" :label="t('setup.orgName')" label-for="s-org" required :error="errors.organisation">
+    <FormField :label="t('office.level')">
+      <RadioGroup v-model="level" :label="t('office.level')" :choices="levels" />
+    </FormField>
+    <FormField v-if="choices.length" :label="t('setup.orgName')" control="s-org" required :error="errors.organisation">
       <ChoiceSelect id="s-org" :model-value="code" :choices="choices" @update:model-value="(v) => (code = (v as string) ?? '')" />
-    </el-form-item>
+    </FormField>
     <template v-else>
-      <el-form-item :label="t('setup.orgName')" label-for="s-name" required :error="errors.name">
-        <el-input id="s-name" v-model="name" maxlength="60" :placeholder="t(`office.name.${level}`)" />
-      </el-form-item>
-      <el-form-item :label="t('office.code', { n: digits[level] })" label-for="s-org" required :error="short || errors.organisation">
-        <el-input id="s-org" v-model="code" :maxlength="digits[level]" inputmode="numeric" @blur="left = true" />
+      <FormField :label="t('setup.orgName')" control="s-name" required :error="errors.name">
+        <input id="s-name" v-model="name" class="input" maxlength="60" :placeholder="t(`office.name.${level}`)" autocomplete="off">
+      </FormField>
+      <FormField :label="t('office.code', { n: digits[level] })" control="s-org" required :error="short || errors.organisation">
+        <input
+          id="s-org" v-model="code" class="input" :maxlength="digits[level]" inputmode="numeric" autocomplete="off" @blur="left = true"
+        >
         <p class="soft">{{ t('office.codeHint', { n: digits[level] }) }}</p>
-      </el-form-item>
-      <el-form-item v-if="level === 'township'" :label="t('setup.county')" label-for="s-county" :error="errors.county_name">
-        <el-input id="s-county" v-model="county" maxlength="60" />
-      </el-form-item>
+      </FormField>
+      <FormField v-if="level === 'township'" :label="t('setup.county')" control="s-county" :error="errors.county_name">
+        <input id="s-county" v-model="county" class="input" maxlength="60" autocomplete="off">
+      </FormField>
       <p class="note">{{ t(`office.later.${level}`) }}</p>
     </template>
     <details :open="older || clock">
       <summary class="soft">{{ t('office.special') }}</summary>
-      <el-checkbox v-model="older">{{ t('setup.olderCounty') }}</el-checkbox>
-      <el-checkbox v-model="clock">{{ t('office.clock') }}</el-checkbox>
+      <div class="check-row">
+        <label class="check"><input v-model="older" type="checkbox">{{ t('setup.olderCounty') }}</label>
+        <label class="check"><input v-model="clock" type="checkbox">{{ t('office.clock') }}</label>
+      </div>
     </details>
   </div>
 </template>

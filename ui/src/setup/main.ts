@@ -1,6 +1,5 @@
 import { createApp } from 'vue'
 import '../shared/base.css'
-import '../console/theme.css'
 import { languageReady } from '../shared/i18n'
 import { tracked } from '../shared/pending'
 import { pinia } from '../shared/pinia'

@@ -75,8 +75,8 @@ function key(e: KeyboardEvent) {
 <template>
   <div class="entry">
     <input
-      :id="id" :value="text" role="combobox" autocomplete="off" :aria-expanded="open" :aria-controls="`${id}-list`" :required="required"
-      :placeholder="hint ?? t('entry.hint')" @input="write" @focus="enter" @keydown="key" @blur="open = false"
+      :id="id" :value="text" class="input" role="combobox" autocomplete="off" :aria-expanded="open" :aria-controls="`${id}-list`"
+      :required="required" :placeholder="hint ?? t('entry.hint')" @input="write" @focus="enter" @keydown="key" @blur="open = false"
     >
     <span v-if="chosen" class="chosen" :title="t('entry.chosen')" aria-hidden="true">✓</span>
     <ul v-if="open && found.length" :id="`${id}-list`" :ref="inSight" role="listbox">
@@ -90,7 +90,7 @@ function key(e: KeyboardEvent) {
 
 <style scoped>
 .entry { position: relative; width: 100%; }
-.entry > input { width: 100%; padding-right: 26px; }
+.entry > input { padding-right: 26px; }
 .chosen { position: absolute; top: 0; right: 9px; bottom: 0; display: flex; align-items: center; color: var(--good); pointer-events: none; }
 ul {
   position: absolute; left: 0; z-index: 2100; min-width: 100%; max-width: min(460px, 88vw);

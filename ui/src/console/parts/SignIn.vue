@@ -1,5 +1,7 @@
 <script setup lang="ts">
 import { nextTick, onMounted, ref, watch } from 'vue'
+import FormField from '../../kit/FormField.vue'
+import PasswordInput from '../../kit/PasswordInput.vue'
 import FactorSetup from '../../shared/factor/FactorSetup.vue'
 import { lang, otherLang, t } from '../../shared/i18n'
 import { manual } from '../../shared/manual'
@@ -32,7 +34,7 @@ watch(mode, focusFirst)
       <h1>{{ t('sign.factor') }}</h1>
       <p class="note">{{ t(due === 'codes' ? 'sign.codesDue' : 'sign.factorDue') }}</p>
       <FactorSetup :task="due" @done="submit" @stale="restart" />
-      <p><el-button link @click="signOut">{{ t('sign.other') }}</el-button></p>
+      <p><button type="button" class="btn link" @click="signOut">{{ t('sign.other') }}</button></p>
     </div>
     <form v-else ref="form" class="panel" @submit.prevent="submit">
       <header>
@@ -43,68 +45,61 @@ watch(mode, focusFirst)
       <template v-if="locked">
         <p v-if="bell.loud.length" class="error" role="alert">● {{ t('sign.rings', { n: bell.loud.length }) }}</p>
         <p v-if="bell.waiting.length" class="note" role="status">■ {{ t('sign.waits', { n: bell.waiting.length }) }}</p>
-        <label v-if="mode === 'open'">
-          {{ t('sign.password') }}
-          <el-input
-            v-model="password" size="large" type="password" show-password
-            autocomplete="current-password" required maxlength="128"
-          />
-        </label>
-        <label>
-          {{ t(mode === 'pin' ? 'sign.pin' : 'sign.newPIN') }}
-          <el-input
-            v-model="pin" size="large" type="password" inputmode="numeric"
-            autocomplete="off" :required="mode === 'pin'" minlength="4" maxlength="6"
-          />
-        </label>
+        <FormField v-if="mode === 'open'" :label="t('sign.password')" control="sign-password">
+          <PasswordInput id="sign-password" v-model="password" autocomplete="current-password" required maxlength="128" />
+        </FormField>
+        <FormField :label="t(mode === 'pin' ? 'sign.pin' : 'sign.newPIN')" control="sign-pin">
+          <input
+            id="sign-pin" v-model="pin" type="password" class="input" inputmode="numeric" autocomplete="off" :required="mode === 'pin'"
+            minlength="4" maxlength="6"
+          >
+        </FormField>
       </template>
       <template v-else-if="mode === 'password'">
-        <label>{{ t('sign.user') }}<el-input v-model="username" size="large" autocomplete="username" required maxlength="32" /></label>
-        <label>
-          {{ t('sign.password') }}
-          <el-input
-            v-model="password" size="large" type="password" show-password
-            autocomplete="current-password" required maxlength="128"
-          />
-        </label>
+        <FormField :label="t('sign.user')" control="sign-username">
+          <input id="sign-username" v-model="username" class="input" autocomplete="username" required maxlength="32">
+        </FormField>
+        <FormField :label="t('sign.password')" control="sign-password">
+          <PasswordInput id="sign-password" v-model="password" autocomplete="current-password" required maxlength="128" />
+        </FormField>
       </template>
       <template v-else-if="mode === 'code'">
-        <label>{{ t('sign.second') }}<el-input v-model="code" size="large" required autocomplete="one-time-code" maxlength="32" /></label>
+        <FormField :label="t('sign.second')" control="sign-code">
+          <input id="sign-code" v-model="code" class="input" required autocomplete="one-time-code" maxlength="32">
+        </FormField>
         <p class="soft">{{ t('sign.secondHint') }}</p>
       </template>
       <template v-else-if="mode === 'glass'">
         <p class="note">{{ t('sign.glassHint') }}</p>
-        <label>{{ t('sign.code') }}<el-input v-model="code" size="large" required autocomplete="off" maxlength="32" /></label>
-        <label>{{ t('sign.name') }}<el-input v-model="name" size="large" required maxlength="60" /></label>
+        <FormField :label="t('sign.code')" control="sign-code">
+          <input id="sign-code" v-model="code" class="input" required autocomplete="off" maxlength="32">
+        </FormField>
+        <FormField :label="t('sign.name')" control="sign-name">
+          <input id="sign-name" v-model="name" class="input" required maxlength="60" autocomplete="off">
+        </FormField>
       </template>
       <template v-else-if="mode === 'change'">
         <p class="note">{{ t('sign.mustChange') }}</p>
-        <label>
-          {{ t('sign.new') }}
-          <el-input
-            v-model="fresh" size="large" type="password" show-password
-            autocomplete="new-password" required minlength="8"
-          />
-        </label>
-        <label>
-          {{ t('sign.again') }}<el-input v-model="again" size="large" type="password" show-password autocomplete="new-password" required />
-        </label>
+        <FormField :label="t('sign.new')" control="sign-fresh">
+          <PasswordInput id="sign-fresh" v-model="fresh" autocomplete="new-password" required minlength="8" />
+        </FormField>
+        <FormField :label="t('sign.again')" control="sign-again">
+          <PasswordInput id="sign-again" v-model="again" autocomplete="new-password" required />
+        </FormField>
       </template>
       <p v-if="problem" class="error" role="alert">{{ problem }}</p>
-      <el-button type="primary" size="large" native-type="submit" :loading="busy">{{ verb }}</el-button>
-      <el-button
-        v-if="provider && (mode === 'password' || mode === 'open')" tag="a" size="large" class="by" href="/api/v1/session/provider"
-      >
+      <button type="submit" class="btn main large" :disabled="busy" :aria-busy="busy">{{ verb }}</button>
+      <a v-if="provider && (mode === 'password' || mode === 'open')" class="btn large" href="/api/v1/session/provider">
         {{ t('sign.provider', { name: provider }) }}
-      </el-button>
+      </a>
       <p class="row">
-        <el-button v-if="mode === 'password'" link @click="mode = 'glass'">{{ t('sign.glass') }}</el-button>
-        <el-button v-if="mode === 'glass' || mode === 'code'" link @click="restart()">{{ t('common.back') }}</el-button>
-        <el-button v-if="mode === 'pin'" link @click="mode = 'open'">{{ t('sign.byPassword') }}</el-button>
-        <el-button v-if="locked" link @click="signOut">{{ t('sign.other') }}</el-button>
+        <button v-if="mode === 'password'" type="button" class="btn link" @click="mode = 'glass'">{{ t('sign.glass') }}</button>
+        <button v-if="mode === 'glass' || mode === 'code'" type="button" class="btn link" @click="restart()">{{ t('common.back') }}</button>
+        <button v-if="mode === 'pin'" type="button" class="btn link" @click="mode = 'open'">{{ t('sign.byPassword') }}</button>
+        <button v-if="locked" type="button" class="btn link" @click="signOut">{{ t('sign.other') }}</button>
         <span class="grow" />
         <a v-if="mode === 'password'" :href="manual()" target="_blank" rel="noopener">{{ t('help.manual') }}</a>
-        <el-button link @click="otherLang">{{ lang === 'en' ? '中文' : 'English' }}</el-button>
+        <button type="button" class="btn link" @click="otherLang">{{ lang === 'en' ? '中文' : 'English' }}</button>
       </p>
     </form>
   </component>
@@ -121,7 +116,7 @@ watch(mode, focusFirst)
 }
 header { display: flex; gap: 12px; align-items: center; }
 h1 small { display: block; color: var(--soft); font-size: 15px; font-weight: 500; }
-label { display: grid; gap: 4px; font-weight: 600; }
-label > * { font-weight: 400; }
-.by { margin: 0; text-decoration: none; }
+.panel :deep(.input), .large { min-height: 40px; }
+a.large { display: grid; place-items: center; }
+.btn.link { padding: 2px; }
 </style>

@@ -54,10 +54,10 @@ const titleOf = (id: string | undefined) => say(props.documents.find((d) => d.id
       </li>
     </ul>
     <div v-if="adds" class="row add">
-      <el-select v-if="scans.length" v-model="documentType" :aria-label="t('record.standsfor')" class="kind">
-        <el-option value="" :label="t('record.plainFile')" />
-        <el-option v-for="d in scans" :key="d.id" :value="d.id" :label="`${d.no} ${say(d.title)}`" />
-      </el-select>
+      <select v-if="scans.length" v-model="documentType" class="input kind" :aria-label="t('record.standsfor')">
+        <option value="">{{ t('record.plainFile') }}</option>
+        <option v-for="d in scans" :key="d.id" :value="d.id">{{ `${d.no} ${say(d.title)}` }}</option>
+      </select>
       <FilePick multiple :disabled="!!progress" :text="t('record.attach')" @pick="(files) => emit('attach', files, documentType)" />
     </div>
     <progress v-if="progress" :value="progress.percent" max="100" :aria-label="progress.name" />

@@ -2,7 +2,6 @@
 // From the call to the dispatch in one form. The fields and the buttons keep their places; all hints stand beside them.
 import { computed, nextTick, onMounted, ref, watch } from 'vue'
 import { useRoute, useRouter } from 'vue-router'
-import ChoiceSelect from '../../forms/ChoiceSelect.vue'
 import FieldInput from '../../forms/FieldInput.vue'
 import { announceIntake } from '../../forms/intakenotice'
 import IntakeNotes from '../../forms/IntakeNotes.vue'
@@ -10,6 +9,7 @@ import KindTabs from '../../forms/KindTabs.vue'
 import { useAcceptKey, useSubmitKey } from '../../forms/submitkey'
 import UndispatchedNote from '../../forms/undispatched/UndispatchedNote.vue'
 import { t } from '../../forms/words'
+import ChoiceSelect from '../../kit/ChoiceSelect.vue'
 import EmptyState from '../../kit/EmptyState.vue'
 import FeatureSlot from '../../kit/FeatureSlot.vue'
 import PageHead from '../../kit/PageHead.vue'
@@ -110,13 +110,13 @@ onMounted(async () => {
       <EmptyState v-if="!kind" :text="t('form.noKinds')" />
       <template v-else-if="!undispatched">
         <div class="fill-rest sheet" @keydown.tab.capture="drawn = Infinity">
-          <el-form label-position="top" class="fields" @submit.prevent>
+          <form class="fields" @submit.prevent>
             <FieldInput
               v-for="f in placed.slice(0, drawn)" :key="f.key" :class="{ double: double(f), kept: !shown.includes(f) }"
               :field="f" :path="f.key" :values="values" :errors="errors" :required="intake.required(f)"
               :aside="intake.aside(f.key)" @change="intake.set"
             />
-          </el-form>
+          </form>
         </div>
         <footer class="pile">
           <FeatureSlot v-if="dispatches" at="units" :slots="slots" :context="context" />
@@ -160,7 +160,7 @@ onMounted(async () => {
 .fields > .double { grid-column: span 2; }
 .kept { visibility: hidden; }
 /* A field's error stands in the gap below it. */
-.fields > .el-form-item :deep(.el-form-item__error) { position: absolute; z-index: 1; padding-top: 2px; background: var(--card); }
+.fields > .form-field :deep(.field-error) { position: absolute; z-index: 1; padding-top: 2px; background: var(--card); }
 footer { gap: 8px; padding-top: 10px; border-top: 1px solid var(--line); }
 .buttons { gap: 8px; align-items: center; }
 .save { display: flex; gap: 8px; align-items: center; justify-content: space-between; padding: 4px 12px; }

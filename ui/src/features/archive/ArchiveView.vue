@@ -60,7 +60,9 @@ const columns = computed<Column<Schemas['Loan']>[]>(() => [
   <PageHead />
   <section v-if="!data" class="card"><LoadState :problem="problem" :rows="6" @retry="load" /></section>
   <section v-else-if="session.isAdmin" class="card rule">
-    <el-checkbox v-if="data.county" :model-value="data.open" :disabled="busy" @change="decide(!data.open)">{{ t('rule') }}</el-checkbox>
+    <label v-if="data.county" class="check">
+      <input type="checkbox" :checked="data.open" :disabled="busy" @click.prevent="decide(!data.open)">{{ t('rule') }}
+    </label>
     <p v-else><b>{{ t(data.open ? 'isOn' : 'isOff') }}</b> · {{ t('notHere') }}</p>
     <p class="soft">{{ t('ruleWhy') }}</p>
     <p v-if="refused" class="error" role="alert">{{ refused }}</p>

@@ -2,6 +2,7 @@
 // The catalogue of the archive: what was filed, found by words and by codes. What
 // is looked for goes in the body of a request, so that no address tells it.
 import { computed, ref } from 'vue'
+import ClearableInput from '../../kit/ClearableInput.vue'
 import DataTable from '../../kit/DataTable.vue'
 import EmptyState from '../../kit/EmptyState.vue'
 import LoadState from '../../kit/LoadState.vue'
@@ -52,15 +53,15 @@ const columns = computed<Column<(typeof hits.value)[number]>[]>(() => [
 <template>
   <section>
     <form class="row bar" role="search" @submit.prevent="search(typed)">
-      <el-input v-model="typed" class="grow" maxlength="100" clearable :placeholder="t('find')" :aria-label="t('find')" />
-      <el-select
-        v-for="f in facets" :key="f" :model-value="q[f]" class="facet" clearable :placeholder="t(f)" :aria-label="t(f)"
-        @update:model-value="(v: string) => narrow(f, v)"
+      <ClearableInput v-model="typed" class="grow" maxlength="100" :placeholder="t('find')" :aria-label="t('find')" />
+      <select
+        v-for="f in facets" :key="f" class="input facet" :value="q[f] ?? ''" :aria-label="t(f)"
+        @change="narrow(f, ($event.target as HTMLSelectElement).value)"
       >
-        <el-option
-          v-for="c in data?.facets[f] ?? []" :key="c.code" :value="c.code" :label="c.text + t('mark.aside', { text: c.count })"
-        />
-      </el-select>
+        <option value="">{{ t(f) }}</option>
+        <option v-if="q[f] && !data?.facets[f]?.some((c) => c.code === q[f])" :value="q[f]">{{ q[f] }}</option>
+        <option v-for="c in data?.facets[f] ?? []" :key="c.code" :value="c.code">{{ c.text + t('mark.aside', { text: c.count }) }}</option>
+      </select>
       <button type="submit" class="btn main">{{ t('search') }}</button>
     </form>
     <LoadState v-if="!data" :problem="problem" :rows="8" @retry="load" />

@@ -3,6 +3,7 @@
 import { computed, ref, watch } from 'vue'
 import { useRoute, useRouter } from 'vue-router'
 import FieldInput from '../../forms/FieldInput.vue'
+import FormField from '../../kit/FormField.vue'
 import LoadState from '../../kit/LoadState.vue'
 import PageHead from '../../kit/PageHead.vue'
 import { useSubmitKey } from '../../forms/submitkey'
@@ -53,14 +54,9 @@ useSubmitKey(save)
       <span><i class="sure" /> {{ t('sure') }}</span>
       <span><i class="maybe" /> {{ t('maybe') }}</span>
     </p>
-    <el-form label-position="top" class="parts" @submit.prevent>
+    <form class="parts" @submit.prevent>
       <template v-for="f in fields" :key="f.key">
-        <el-form-item
-          v-if="partOf(f.key)?.pieces.length"
-          :label="say(f.title)"
-          :required="f.required"
-          :error="errors[f.key]"
-        >
+        <FormField v-if="partOf(f.key)?.pieces.length" :label="say(f.title)" :required="f.required" :error="errors[f.key]">
           <PartText
             :pieces="partOf(f.key)!.pieces"
             :rows="f.lines ?? 1"
@@ -68,7 +64,7 @@ useSubmitKey(save)
             :model-value="String(values[f.key] ?? '')"
             @update:model-value="(v) => (values = { ...values, [f.key]: v })"
           />
-        </el-form-item>
+        </FormField>
         <FieldInput
           v-else
           :field="f"
@@ -79,13 +75,13 @@ useSubmitKey(save)
           @change="(p, v) => (values = { ...values, [p]: v })"
         />
       </template>
-    </el-form>
+    </form>
     <p v-if="refused" class="error" role="alert">{{ refused }}</p>
     <p class="note">{{ t('remain') }}</p>
     <p class="soft">{{ t(advice ? 'nextGuide' : 'next') }}</p>
     <div class="row buttons">
-      <el-button type="primary" :loading="busy" @click="save">{{ t('save') }}</el-button>
-      <el-button @click="router.back()">{{ t('cancel') }}</el-button>
+      <button type="button" class="btn main" :disabled="busy" :aria-busy="busy" @click="save">{{ t('save') }}</button>
+      <button type="button" class="btn" @click="router.back()">{{ t('cancel') }}</button>
     </div>
   </section>
 </template>

@@ -22,7 +22,7 @@ function toggle(i: number) {
 </script>
 
 <template>
-  <el-input v-if="editing || !pieces.length" v-model="text" type="textarea" :rows="rows" :aria-label="label" />
+  <textarea v-if="editing || !pieces.length" v-model="text" class="input" :rows="rows" :aria-label="label" autocomplete="off" />
   <div v-else class="text">
     <template v-for="(p, i) in pieces" :key="i">
       <span v-if="!p.was">{{ p.text }}</span>

@@ -2,7 +2,7 @@
 // How townships settled the same type of dispute, and a draft of common guidance.
 import { computed, ref } from 'vue'
 import { useRouter } from 'vue-router'
-import ChoiceSelect from '../../forms/ChoiceSelect.vue'
+import ChoiceSelect from '../../kit/ChoiceSelect.vue'
 import DataTable from '../../kit/DataTable.vue'
 import EmptyState from '../../kit/EmptyState.vue'
 import LoadState from '../../kit/LoadState.vue'

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 // What is done to a box of the county: what it means first, then the button.
 import { computed, reactive, ref } from 'vue'
-import ChoiceSelect from '../../forms/ChoiceSelect.vue'
+import ChoiceSelect from '../../kit/ChoiceSelect.vue'
 import ModalDialog from '../../kit/ModalDialog.vue'
 import { api } from '../../shared/api'
 import { useTask } from '../../shared/resource'
@@ -49,22 +49,22 @@ const act = () =>
         <ChoiceSelect v-model="organisation" :choices="reference.orgChoices(['county', 'township'])" :label="t('county.seatOf')" />
       </label>
       <template v-if="deed === 'remove'">
-        <el-checkbox v-model="revoked">{{ t('county.revoke') }}</el-checkbox>
+        <label class="check"><input v-model="revoked" type="checkbox">{{ t('county.revoke') }}</label>
         <p v-if="revoked" class="error">{{ t('county.revokeHint') }}</p>
-        <label class="named">{{ t('county.type', { name }) }} <el-input v-model="typed" autocomplete="off" /></label>
+        <label class="named">{{ t('county.type', { name }) }} <input v-model="typed" class="input" autocomplete="off"></label>
         <fieldset>
           <legend>{{ t('county.second') }}</legend>
           <label class="named">
             {{ t('sign.user') }}
-            <el-input v-model="second.username" autocomplete="off" maxlength="64" />
+            <input v-model="second.username" class="input" autocomplete="off" maxlength="64">
           </label>
           <label class="named">
             {{ t('sign.password') }}
-            <el-input v-model="second.password" type="password" autocomplete="new-password" maxlength="128" />
+            <input v-model="second.password" type="password" class="input" autocomplete="new-password" maxlength="128">
           </label>
           <label class="named">
             {{ t('sign.secondIfAny') }}
-            <el-input v-model="second.code" autocomplete="off" maxlength="32" />
+            <input v-model="second.code" class="input" autocomplete="off" maxlength="32">
           </label>
         </fieldset>
       </template>

@@ -2,6 +2,7 @@
 // The boxes of the county, those that want somebody first. Rows change places while
 // the page is open, so a box's actions open below its row and move with it.
 import { computed, ref } from 'vue'
+import ClearableInput from '../../kit/ClearableInput.vue'
 import { download } from '../../shared/api'
 import { serverNow } from '../../shared/live'
 import { useTask } from '../../shared/resource'
@@ -42,8 +43,8 @@ function deeds(b: CountyBox): Deed[] {
     <div class="row head">
       <h2>{{ t('county.boxes') }} <span class="soft num">{{ county.boxes.length - removed }}</span></h2>
       <span class="grow amber">{{ troubled ? t('county.troubled', { n: troubled }) : '' }}</span>
-      <el-checkbox v-if="removed" v-model="gone">{{ t('county.showRemoved', { n: removed }) }}</el-checkbox>
-      <el-input v-model="words" clearable class="filter" :placeholder="t('county.filter')" :aria-label="t('county.filter')" />
+      <label v-if="removed" class="check"><input v-model="gone" type="checkbox">{{ t('county.showRemoved', { n: removed }) }}</label>
+      <ClearableInput v-model="words" class="filter" :placeholder="t('county.filter')" :aria-label="t('county.filter')" />
     </div>
     <div class="table-scroll" tabindex="0" role="region" :aria-label="t('county.boxes')">
       <table class="data">

@@ -2,7 +2,7 @@
 // A token by which one box of a township comes in: text to copy or print,
 // and the same as a QR code for a scanner.
 import { computed, ref } from 'vue'
-import ChoiceSelect from '../../forms/ChoiceSelect.vue'
+import ChoiceSelect from '../../kit/ChoiceSelect.vue'
 import { api, newKey } from '../../shared/api'
 import { copyTextOf } from '../../shared/copy'
 import { dateTime } from '../../shared/i18n'

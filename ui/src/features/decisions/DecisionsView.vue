@@ -6,6 +6,7 @@ import EmptyState from '../../kit/EmptyState.vue'
 import LoadState from '../../kit/LoadState.vue'
 import PageHead from '../../kit/PageHead.vue'
 import StepDialog from '../../forms/StepDialog.vue'
+import RadioGroup from '../../kit/RadioGroup.vue'
 import { dateTime } from '../../shared/i18n'
 import { lost } from '../../shared/live'
 import { useResource } from '../../shared/resource'
@@ -29,15 +30,16 @@ function decided() {
   form.value = null
   void load()
 }
+const filters = computed(() => [
+  { value: '', text: `${t('decide.all')} ${count('')}` },
+  ...causes.value.map((c) => ({ value: c, text: `${t(`cause.${c}` as Key)} ${count(c)}` })),
+])
 </script>
 
 <template>
   <PageHead :title="t('nav.decisions')" :hint="t('decide.hint')" about="offline">
     <span v-if="data" class="soft small">{{ t('common.asof') }} <time>{{ dateTime(data.as_of) }}</time></span>
-    <el-radio-group v-if="data?.items.length" v-model="cause" :aria-label="t('search.narrow')">
-      <el-radio-button value="">{{ t('decide.all') }} {{ count('') }}</el-radio-button>
-      <el-radio-button v-for="c in causes" :key="c" :value="c">{{ t(`cause.${c}` as Key) }} {{ count(c) }}</el-radio-button>
-    </el-radio-group>
+    <RadioGroup v-if="data?.items.length" v-model="cause" segmented :label="t('search.narrow')" :choices="filters" />
   </PageHead>
   <div v-if="!data" class="card"><LoadState :problem="problem" :trace="trace" :forbidden="forbidden" @retry="load" /></div>
   <div v-else class="stack">
@@ -46,7 +48,7 @@ function decided() {
     <LostCard v-for="l in data.county" :key="l.id" :lost="l" @done="decided" />
     <EmptyState v-if="!data.items.length && !data.county.length" class="card" :text="`✓ ${t('decide.none')}`" />
     <EmptyState v-else-if="data.items.length && !shown.length" class="card" :text="t('list.none')">
-      <el-button @click="cause = ''">{{ t('list.clear') }}</el-button>
+      <button type="button" class="btn" @click="cause = ''">{{ t('list.clear') }}</button>
     </EmptyState>
     <DecisionCard
       v-for="d in shown"

@@ -1,6 +1,7 @@
 <script setup lang="ts">
 // One system: how it stands, and what each role does about it.
 import { computed, ref } from 'vue'
+import ConfirmButton from '../../kit/ConfirmButton.vue'
 import { api } from '../../shared/api'
 import { shortTime } from '../../shared/format'
 import { say } from '../../shared/i18n'
@@ -84,13 +85,11 @@ const renew = () => change(async () => emit('key', await api.post('/systems/{id}
         >
           {{ t('mapSignals') }}
         </button>
-        <el-popconfirm :title="t('renewAsk')" width="260" @confirm="renew">
-          <template #reference><button type="button" class="btn small" :disabled="busy">{{ t('renew') }}</button></template>
-        </el-popconfirm>
+        <ConfirmButton class="small" :disabled="busy" :text="t('renew')" :question="t('renewAsk')" @confirm="renew" />
       </template>
-      <el-popconfirm v-if="system.state !== 'revoked'" :title="t('revokeAsk')" width="260" @confirm="revoke">
-        <template #reference><button type="button" class="btn small" :disabled="busy">{{ t('revoke') }}</button></template>
-      </el-popconfirm>
+      <ConfirmButton
+        v-if="system.state !== 'revoked'" class="small" :disabled="busy" :text="t('revoke')" :question="t('revokeAsk')" @confirm="revoke"
+      />
       <small class="soft num">{{ t('until') }} {{ s.until }}</small>
     </p>
     <TicketMapper v-if="mapsTickets" :system="system" @close="mapsTickets = false; emit('changed')" />

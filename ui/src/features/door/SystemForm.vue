@@ -1,6 +1,7 @@
 <script setup lang="ts">
 // What a system may do. Only what belongs to the ticked uses is asked for.
 import { computed, ref } from 'vue'
+import CheckGroup from '../../kit/CheckGroup.vue'
 import { api, fieldErrors } from '../../shared/api'
 import { say } from '../../shared/i18n'
 import { useTask } from '../../shared/resource'
@@ -52,10 +53,8 @@ const submit = () => run(() => save().catch((e: unknown) => {
     </div>
     <fieldset>
       <legend>{{ t('may') }}</legend>
-      <el-checkbox-group v-model="s.may">
-        <el-checkbox v-for="use in uses" :key="use" :value="use">{{ t(use) }}</el-checkbox>
-      </el-checkbox-group>
-      <el-checkbox v-if="may('alarms')" v-model="s.wakes_for_all">{{ t('wakesForAll') }}</el-checkbox>
+      <CheckGroup v-model="s.may" :choices="uses.map((use) => ({ value: use, text: t(use) }))" />
+      <label v-if="may('alarms')" class="check"><input v-model="s.wakes_for_all" type="checkbox">{{ t('wakesForAll') }}</label>
     </fieldset>
     <div class="across">
       <label class="field">
@@ -74,15 +73,11 @@ const submit = () => run(() => save().catch((e: unknown) => {
     </div>
     <fieldset v-if="s.sends && s.sends !== 'answers'">
       <legend>{{ t('kinds') }}</legend>
-      <el-checkbox-group v-model="s.kinds">
-        <el-checkbox v-for="k in kinds" :key="k.id" :value="k.id">{{ say(k.title) }}</el-checkbox>
-      </el-checkbox-group>
+      <CheckGroup v-model="s.kinds" :choices="kinds.map((k) => ({ value: k.id, text: say(k.title) }))" />
     </fieldset>
     <fieldset v-if="may('datasets')">
       <legend>{{ t('datasets') }}</legend>
-      <el-checkbox-group v-model="s.sets">
-        <el-checkbox v-for="set in sets" :key="set.id" :value="set.id">{{ set.title }}</el-checkbox>
-      </el-checkbox-group>
+      <CheckGroup v-model="s.sets" :choices="sets.map((set) => ({ value: set.id, text: set.title }))" />
     </fieldset>
     <div v-if="s.sends || may('tickets')" class="across">
       <TextField v-if="s.sends" v-model="s.address" :label="t('address')" example="https://" :problem="errors.address" />

@@ -2,6 +2,7 @@
 // Files of tickets: what came of the last ones, the rows that wait for the desk, and a button for one that came by hand.
 import { ref } from 'vue'
 import { useTrial } from '../../forms/imports/trial'
+import ConfirmButton from '../../kit/ConfirmButton.vue'
 import { api } from '../../shared/api'
 import { shortTime } from '../../shared/format'
 import { say } from '../../shared/i18n'
@@ -37,9 +38,7 @@ const drop = (table: string) => run(() => api.del('/systems/{id}/tickets/waiting
       <span class="grow wrap">▲ {{ shortTime(w.at) }} {{ w.file }} · {{ t('rowsWait', { n: w.rows }) }}</span>
       <template v-if="brings">
         <button type="button" class="btn main" :disabled="busy" @click="check(w.id, w.file)">{{ t('checkRows') }}</button>
-        <el-popconfirm :title="t('dropRowsAsk', { n: w.rows })" width="280" @confirm="drop(w.id)">
-          <template #reference><button type="button" class="btn" :disabled="busy">{{ t('dropRows') }}</button></template>
-        </el-popconfirm>
+        <ConfirmButton :disabled="busy" :text="t('dropRows')" :question="t('dropRowsAsk', { n: w.rows })" @confirm="drop(w.id)" />
       </template>
     </p>
     <TicketImport v-if="checked" :trial="trial" :title="checked" @close="changed" />

@@ -2,8 +2,8 @@
 // What happened between two times: every emergency, alarm, call and report in one
 // row, who opened it and on which picture was decided, to read, print and export.
 import { computed, reactive, ref, watch } from 'vue'
-import ChoiceSelect from '../../forms/ChoiceSelect.vue'
 import FieldInput from '../../forms/FieldInput.vue'
+import ChoiceSelect from '../../kit/ChoiceSelect.vue'
 import DataTable from '../../kit/DataTable.vue'
 import LoadState from '../../kit/LoadState.vue'
 import PrintButton from '../../kit/PrintButton.vue'
@@ -71,12 +71,12 @@ const columns = computed<Column<(typeof rows.value)[number]>[]>(() => [
       <PrintButton v-if="read" :href="file('paper')" />
       <a v-if="read" class="btn" :href="file('sheet')">{{ t('night.export') }}</a>
     </div>
-    <el-form label-position="top" class="period" @submit.prevent>
+    <form class="period" @submit.prevent>
       <FieldInput :field="time('from', t('night.from'))" path="from" :values="asked" :errors="{}" @change="(p, v) => { asked[p] = v }" />
       <FieldInput :field="time('to', t('night.to'))" path="to" :values="asked" :errors="{}" @change="(p, v) => { asked[p] = v }" />
       <ChoiceSelect v-model="one" class="one" :choices="matters" :label="t('night.one')" :placeholder="t('night.one')" />
-      <el-checkbox v-model="grave">{{ t('night.grave') }}</el-checkbox>
-    </el-form>
+      <label class="check"><input v-model="grave" type="checkbox">{{ t('night.grave') }}</label>
+    </form>
     <LoadState v-if="!data" :problem="problem" :trace="trace" :rows="8" @retry="load" />
     <p v-else-if="!items.length" class="soft">{{ t('night.none') }}</p>
     <template v-else>

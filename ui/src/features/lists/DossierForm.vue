@@ -1,6 +1,7 @@
 <script setup lang="ts">
 // The open row of the waiting dossiers. Enter confirms it, the arrow keys go to other rows, and Page Up and Page Down turn its pages.
 import { nextTick, ref } from 'vue'
+import ConfirmButton from '../../kit/ConfirmButton.vue'
 import { api, fieldErrors, sentence } from '../../shared/api'
 import { proposed, sourceOf, type Dossier, type Dossiers, type Values } from './dossiers'
 import { t, type Key } from './words'
@@ -86,9 +87,10 @@ function edit(f: Field, e: Event) {
     <p v-if="problem" class="error" role="alert">{{ problem }}</p>
     <p class="row">
       <button type="submit" class="btn main">{{ t('dossiers.confirm') }}</button>
-      <el-popconfirm :title="t('dossiers.discardAsk')" :confirm-button-text="t('dossiers.discard')" width="280" @confirm="emit('discard')">
-        <template #reference><button type="button" class="btn danger">{{ t('dossiers.discard') }}</button></template>
-      </el-popconfirm>
+      <ConfirmButton
+        class="danger" :text="t('dossiers.discard')" :question="t('dossiers.discardAsk')" :answer="t('dossiers.discard')"
+        @confirm="emit('discard')"
+      />
       <small class="soft">{{ t('dossiers.keys') }}</small>
     </p>
   </form>

@@ -6,10 +6,12 @@ import FilePick from '../../forms/FilePick.vue'
 import ImportCommit from '../../forms/imports/ImportCommit.vue'
 import ImportTrial from '../../forms/imports/ImportTrial.vue'
 import { asFile, useTrial } from '../../forms/imports/trial'
+import ConfirmButton from '../../kit/ConfirmButton.vue'
 import DataTable from '../../kit/DataTable.vue'
 import EmptyState from '../../kit/EmptyState.vue'
 import LoadState from '../../kit/LoadState.vue'
 import PageHead from '../../kit/PageHead.vue'
+import ProgressBar from '../../kit/ProgressBar.vue'
 import type { Column } from '../../kit/table'
 import MatterTable from '../../list/MatterTable.vue'
 import { api, download } from '../../shared/api'
@@ -55,9 +57,9 @@ const columns = computed<Column<Import>[]>(() => [
   <div v-else class="imports">
     <section class="card" data-form>
       <div class="row start">
-        <el-select v-model="chosen" class="kind" :aria-label="t('form.kind')">
-          <el-option v-for="k in data.kinds" :key="k.id" :value="k.id" :label="k.title" />
-        </el-select>
+        <select v-model="chosen" class="input kind" :aria-label="t('form.kind')">
+          <option v-for="k in data.kinds" :key="k.id" :value="k.id">{{ k.title }}</option>
+        </select>
         <FilePick primary :disabled="busy" :text="t('import.file')" @pick="begin" />
         <button type="button" class="btn" :disabled="busy" @click="template">{{ t('import.template') }}</button>
         <span v-if="busy" class="soft" role="status">{{ t('import.working') }}</span>
@@ -70,7 +72,7 @@ const columns = computed<Column<Import>[]>(() => [
           <ImportTrial :trial="trial" />
           <p class="row commit"><ImportCommit :trial="trial" /></p>
         </template>
-        <el-progress v-else-if="job.state === 'running'" :percentage="percent" :aria-label="t('import.running')" />
+        <ProgressBar v-else-if="job.state === 'running'" :percent="percent" :label="t('import.running')" />
         <template v-else-if="job.state !== 'undone'">
           <p v-for="note in job.live ? job.notes : []" :key="note" class="note">{{ note }}</p>
           <p v-if="job.state === 'done' && leftOut" class="note">{{ t('import.leftOut', { rows: leftOut }) }}</p>
@@ -103,17 +105,10 @@ const columns = computed<Column<Import>[]>(() => [
           >
             {{ t('import.goOn') }}
           </button>
-          <el-popconfirm
-            v-if="row.state === 'done'"
-            :title="t('import.undoAsk', { n: row.done })"
-            :confirm-button-text="t('import.undo')"
-            width="260"
-            @confirm="undo(row.id)"
-          >
-            <template #reference>
-              <button type="button" class="btn small danger" :disabled="busy">{{ t('import.undo') }}</button>
-            </template>
-          </el-popconfirm>
+          <ConfirmButton
+            v-if="row.state === 'done'" class="small danger" :disabled="busy" :text="t('import.undo')"
+            :question="t('import.undoAsk', { n: row.done })" :answer="t('import.undo')" @confirm="undo(row.id)"
+          />
         </template>
       </DataTable>
     </section>

@@ -6,6 +6,8 @@ import FilePick from '../../forms/FilePick.vue'
 import ImportTotals from '../../forms/imports/ImportTotals.vue'
 import ImportTrial from '../../forms/imports/ImportTrial.vue'
 import { asFile, useTrial } from '../../forms/imports/trial'
+import ChoiceSelect from '../../kit/ChoiceSelect.vue'
+import ConfirmButton from '../../kit/ConfirmButton.vue'
 import DataTable from '../../kit/DataTable.vue'
 import type { Column } from '../../kit/table'
 import { api, sentence } from '../../shared/api'
@@ -92,6 +94,10 @@ const everyColumn = computed<Column<List>[]>(() => [
   { id: 'do', title: t('admin.do'), actions: true },
 ])
 const columns = computed(() => everyColumn.value.filter((c) => hasMatters.value || !['open', 'ended'].includes(c.id)))
+const kinds = computed(() => [
+  { value: '', text: t('import.leave') },
+  ...(move.value?.kinds ?? []).map((k) => ({ value: k.id, text: k.title })),
+])
 </script>
 
 <template>
@@ -114,18 +120,10 @@ const columns = computed(() => everyColumn.value.filter((c) => hasMatters.value 
           <p v-if="row.second" class="soft small">{{ t(row.kind === 'people' ? 'move.itsContacts' : 'move.itsStations') }}</p>
         </template>
         <template #list="{ row }">
-          <el-select
-            v-if="editable(row)"
-            :model-value="row.kind"
-            class="kind"
-            size="small"
-            :disabled="busy"
-            :aria-label="`${row.file} ${t('move.list')}`"
-            @change="(kind: string) => choose(row, kind)"
-          >
-            <el-option value="" :label="t('import.leave')" />
-            <el-option v-for="k in move?.kinds" :key="k.id" :value="k.id" :label="k.title" />
-          </el-select>
+          <ChoiceSelect
+            v-if="editable(row)" :model-value="row.kind" class="kind" complete required :choices="kinds" :placeholder="t('import.leave')"
+            :disabled="busy" :label="`${row.file} ${t('move.list')}`" @update:model-value="choose(row, $event as string)"
+          />
           <span v-else>{{ row.title }}</span>
           <button v-if="editable(row) && !row.sure" type="button" class="btn link small" :disabled="busy" @click="choose(row, row.kind)">
             {{ t('move.sure', { list: row.title }) }}
@@ -155,13 +153,10 @@ const columns = computed(() => everyColumn.value.filter((c) => hasMatters.value 
         <button v-if="!hasMatters" type="button" class="btn main" :disabled="busy" @click="bring">
           {{ t('move.bring', { n: ready.length }) }}
         </button>
-        <el-popconfirm
-          v-else :title="t('move.ask')" :confirm-button-text="t('move.bring', { n: ready.length })" width="320" @confirm="bring"
-        >
-          <template #reference>
-            <button type="button" class="btn main" :disabled="busy">{{ t('move.bring', { n: ready.length }) }}</button>
-          </template>
-        </el-popconfirm>
+        <ConfirmButton
+          v-else class="main" :disabled="busy" :text="t('move.bring', { n: ready.length })" :question="t('move.ask')"
+          :answer="t('move.bring', { n: ready.length })" @confirm="bring"
+        />
         <span v-if="hasMatters" class="soft">{{ t('move.compare') }}</span>
       </p>
     </template>

@@ -1,6 +1,7 @@
 <script setup lang="ts">
 // How far the box is with reading scans, and what it could not read.
 import { computed, onBeforeUnmount } from 'vue'
+import ProgressBar from '../../kit/ProgressBar.vue'
 import { api } from '../../shared/api'
 import { useResource } from '../../shared/resource'
 import { t } from './words'
@@ -22,7 +23,7 @@ const left = computed(() => (data.value ? data.value.waiting + data.value.foreig
         <span v-if="data.foreign">{{ t('reading.foreign', { n: data.foreign }) }}</span>
         <span class="soft small">{{ t('reading.hint') }}</span>
       </p>
-      <el-progress v-if="left" :percentage="Math.floor(100 * data.done / (data.done + left))" :aria-label="t('reading.title')" />
+      <ProgressBar v-if="left" :percent="Math.floor(100 * data.done / (data.done + left))" :label="t('reading.title')" />
       <template v-if="data.unread.length">
         <h3>{{ t('reading.unread') }}</h3>
         <ul>

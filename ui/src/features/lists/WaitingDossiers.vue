@@ -2,6 +2,7 @@
 // Scanned mediation dossiers without a table: upload a folder, confirm what the box read, import.
 import { computed, nextTick, onBeforeUnmount, reactive, ref, watch } from 'vue'
 import FilePick from '../../forms/FilePick.vue'
+import ConfirmButton from '../../kit/ConfirmButton.vue'
 import { api } from '../../shared/api'
 import { useResource, useTask } from '../../shared/resource'
 import DossierForm from './DossierForm.vue'
@@ -119,15 +120,11 @@ function standing(d: Dossier) {
         <button v-if="count('confirmed')" type="button" class="btn main bring" :aria-disabled="busy" @click="bring">
           {{ t('dossiers.bring', { n: count('confirmed') }) }}
         </button>
-        <el-popconfirm
-          v-if="!count('importing')"
-          :title="t('dossiers.discardAllAsk', { n: items.length })"
-          :confirm-button-text="t('dossiers.discard')"
-          width="280"
+        <ConfirmButton
+          v-if="!count('importing')" :disabled="busy" :text="t('dossiers.discardAll')"
+          :question="t('dossiers.discardAllAsk', { n: items.length })" :answer="t('dossiers.discard')"
           @confirm="discard(items.map((d) => d.id))"
-        >
-          <template #reference><button type="button" class="btn" :disabled="busy">{{ t('dossiers.discardAll') }}</button></template>
-        </el-popconfirm>
+        />
       </div>
       <div class="beside">
         <ol :aria-label="t('dossiers.list')">

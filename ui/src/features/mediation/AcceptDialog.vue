@@ -2,6 +2,7 @@
 // Accepts a case: the parties and their consent, the violence check, the mediators and the meeting.
 import { computed } from 'vue'
 import FieldInput from '../../forms/FieldInput.vue'
+import FormField from '../../kit/FormField.vue'
 import { itemsOf } from '../../shared/group'
 import { useSession } from '../../shared/stores/session'
 import type { Action, RecordView } from '../../shared/types'
@@ -71,9 +72,9 @@ const violent = computed(() => ['suspected', 'confirmed'].includes(value('violen
       <div class="fields">
         <FieldInput v-for="key in folded" :key="key" v-bind="field(key)" />
         <FieldInput v-bind="input(ownField('start', 'time', t('acceptedAt')))" />
-        <el-form-item class="whole" :label="t('note')" label-for="step-note">
-          <el-input id="step-note" v-model="step.note.value" type="textarea" :rows="2" maxlength="4000" />
-        </el-form-item>
+        <FormField class="whole" :label="t('note')" control="step-note">
+          <textarea id="step-note" v-model="step.note.value" class="input" :rows="2" maxlength="4000" autocomplete="off" />
+        </FormField>
       </div>
     </details>
   </CaseDialog>

@@ -2,6 +2,8 @@
 // The terms of an agreement, put together from model clauses. The sum and the deadline are typed once and flow into the text.
 import { computed, nextTick, reactive, watch } from 'vue'
 import FieldInput from '../../forms/FieldInput.vue'
+import ChoiceSelect from '../../kit/ChoiceSelect.vue'
+import FormField from '../../kit/FormField.vue'
 import { proposeRest } from './again'
 import { aboutFacts, factsPath as facts, isOral, termsPath } from './agreement'
 import { yuan } from './case'
@@ -44,6 +46,7 @@ watch(shares, (sum, before) => {
 const usual = { performs: 'respondent', receives: 'applicant' }
 type Part = keyof typeof usual
 const chosen = reactive<Partial<Record<Part, number[]>>>({})
+const parties = computed(() => all.value.map((n) => ({ value: String(n), text: named([n]) })))
 const who = (part: Part) => chosen[part] ?? side(usual[part])
 
 async function add(clause: string) {
@@ -69,11 +72,12 @@ async function add(clause: string) {
     <FieldInput v-if="manner === 'instalments'" v-bind="instalments" />
   </div>
   <div class="fields">
-    <el-form-item v-for="(_, part) in usual" :key="part" class="double" :label="t(part)">
-      <el-select :id="`f-${part}`" :model-value="who(part)" multiple collapse-tags :max-collapse-tags="2" @change="chosen[part] = $event">
-        <el-option v-for="n in all" :key="n" :value="n" :label="named([n])" />
-      </el-select>
-    </el-form-item>
+    <FormField v-for="(_, part) in usual" :key="part" class="double" :label="t(part)" :control="`f-${part}`">
+      <ChoiceSelect
+        :id="`f-${part}`" :model-value="who(part).map(String)" multiple complete required :named="2" :choices="parties"
+        @update:model-value="chosen[part] = ($event as string[]).map(Number)"
+      />
+    </FormField>
   </div>
   <ClausePicker :record="record" @pick="add" />
   <div class="fields">

@@ -22,7 +22,7 @@ let saveFirst: (() => Promise<boolean>) | undefined
 const before = (save: typeof saveFirst) => { saveFirst = save }
 const context = computed(() => ({ record: props.record, action, asks: step.asks.value, take: step.take, before }))
 watch(() => props.record, step.moved)
-onMounted(() => nextTick(() => body.value?.querySelector<HTMLElement>('.first input, .first textarea')?.focus()))
+onMounted(() => nextTick(() => body.value?.querySelector<HTMLElement>('.first input, .first textarea, .first select')?.focus()))
 watch(step.errors, async () => { // What is wrong is never folded away.
   await nextTick()
   body.value?.querySelectorAll('.is-error').forEach((field) => field.closest('details')?.setAttribute('open', ''))
@@ -40,14 +40,14 @@ useAcceptKey(step.protect)
 
 <template>
   <ModalDialog class="step" wide :title="title" @close="emit('close')">
-    <el-form label-position="top" @submit.prevent>
+    <form @submit.prevent>
       <div ref="body" class="case-form pile">
         <p class="soft">{{ [record.number, record.title].filter(Boolean).join(' ') }}</p>
         <slot />
         <StepAnswer v-if="declared" v-model="answer" :declared="declared" :error="step.errors.value.answer" />
         <FeatureSlot v-if="closes" at="closing" :slots="slots" :context="context" />
       </div>
-    </el-form>
+    </form>
     <template #footer>
       <span class="grow soft small">{{ outcome }}</span>
       <button type="button" class="btn" @click="emit('close')">{{ t('cancel') }}</button>
@@ -64,8 +64,8 @@ useAcceptKey(step.protect)
 .case-form { gap: 4px; }
 .case-form :deep(.fields) { display: grid; grid-template-columns: repeat(auto-fill, minmax(190px, 1fr)); gap: 0 14px; align-items: start; }
 /* Each field keeps room for its error. */
-.case-form :deep(.el-form-item) { margin-bottom: 18px; }
-.case-form :deep(.el-form-item__error) { position: absolute; z-index: 1; padding-top: 2px; background: var(--card); }
+.case-form :deep(.form-field) { margin-bottom: 18px; }
+.case-form :deep(.field-error) { position: absolute; z-index: 1; padding-top: 2px; background: var(--card); }
 .case-form :deep(.double) { grid-column: span 2; }
 .case-form :deep(.whole) { grid-column: 1 / -1; }
 .case-form :deep(h3) { padding-top: 6px; border-top: 1px solid var(--line); font-size: 15px; }

@@ -65,7 +65,7 @@ const buttons = computed(() => {
       <FieldInput class="first" v-bind="field(`${at}content`, true, { lines: 3 })" />
       <div v-if="kept && mayPerform && rest" class="whole note">
         <p>{{ t('restOpen', { sum: yuan(rest) }) }}</p>
-        <el-checkbox v-model="restPaid">{{ t('restPaid', { sum: yuan(rest) }) }}</el-checkbox>
+        <label class="check"><input v-model="restPaid" type="checkbox">{{ t('restPaid', { sum: yuan(rest) }) }}</label>
       </div>
       <FieldInput v-if="performs" v-bind="field('performed_on', true)" />
     </div>

@@ -1,5 +1,7 @@
 <script setup lang="ts">
 // A required code whose few choices stand side by side, however long their words are.
+import FormField from '../../kit/FormField.vue'
+import RadioGroup from '../../kit/RadioGroup.vue'
 import { useField, type FieldProps } from '../../shared/field'
 import { say } from '../../shared/i18n'
 
@@ -9,13 +11,11 @@ const { id, choices, problem, value } = useField(props, (path, v) => emit('chang
 </script>
 
 <template>
-  <el-form-item class="double" :label="say(field.title)" :error="problem" required>
-    <el-radio-group :id="id" v-model="value" :aria-label="say(field.title)">
-      <el-radio-button v-for="c in choices" :key="c.value" :value="c.value">{{ c.text }}</el-radio-button>
-    </el-radio-group>
-  </el-form-item>
+  <FormField class="double" :label="say(field.title)" :error="problem" required>
+    <RadioGroup :id="id" v-model="value" segmented :label="say(field.title)" :choices="choices" />
+  </FormField>
 </template>
 
 <style scoped>
-.el-form-item.double:lang(en) { grid-column: 1 / -1; }
+.form-field.double:lang(en) { grid-column: 1 / -1; }
 </style>

@@ -2,6 +2,7 @@
 // Ends a case without an agreement. The same form issues the notice, closes the case and files its dossier.
 import { computed, ref } from 'vue'
 import FieldInput from '../../forms/FieldInput.vue'
+import FormField from '../../kit/FormField.vue'
 import { itemsOf } from '../../shared/group'
 import type { Action, RecordView } from '../../shared/types'
 import { offers } from './case'
@@ -60,12 +61,12 @@ const outcome = !hasDossier ? t('noDossier') : notifies || opened === 'reject' ?
         <FieldInput class="double" v-bind="field('remedies', true)" />
       </template>
       <CodeButtons v-for="reason in step.extra" :key="reason.key" class="whole" v-bind="input(reason, true)" :only="reasons" />
-      <el-form-item
-        v-if="action.note" class="whole first" :label="noteTitle" label-for="step-note" :required="action.note === 'required'"
+      <FormField
+        v-if="action.note" class="whole first" :label="noteTitle" control="step-note" :required="action.note === 'required'"
         :error="step.errors.value.note"
       >
-        <el-input id="step-note" v-model="step.note.value" type="textarea" :rows="2" maxlength="4000" />
-      </el-form-item>
+        <textarea id="step-note" v-model="step.note.value" class="input" :rows="2" maxlength="4000" autocomplete="off" />
+      </FormField>
       <CodeButtons v-if="hasDossier" v-bind="field('retention', true)" />
     </div>
     <DutyTicks v-if="notifies && met" :form="form" :required="false" />

@@ -105,9 +105,11 @@ td .btn { padding: 0; }
 .of-amount, .of-consent { width: 102px; }
 .of-representative { width: 60px; }
 .of-row { width: 38px; }
-.parties td :deep(.el-form-item) { margin: 0; }
-.parties td :deep(.el-form-item__error) { position: static; }
-td :deep(.el-input__wrapper), td :deep(.el-select__wrapper) { padding-inline: 4px; }
+.parties td :deep(.form-field) { margin: 0; }
+.parties td :deep(.field-error) { position: static; }
+td :deep(.control > .input), td :deep(.el-select__wrapper) { padding-inline: 4px; }
+td :deep(.input-frame > .input) { padding-right: 22px; padding-left: 4px; }
+td :deep(.input-end) { min-width: 0; padding: 0 4px; }
 /* The head of the table stands for the labels, which remain for screen readers. */
-td :deep(.el-form-item__label), td :deep(.el-checkbox__label) { position: absolute; clip-path: inset(50%); }
+td :deep(.field-label), td :deep(.check > span) { position: absolute; clip-path: inset(50%); }
 </style>

@@ -1,6 +1,8 @@
 <script setup lang="ts">
 // Records one payment, in full or in part. The box files its proof and works out what is still owed.
 import FieldInput from '../../forms/FieldInput.vue'
+import ChoiceSelect from '../../kit/ChoiceSelect.vue'
+import FormField from '../../kit/FormField.vue'
 import { date } from '../../shared/format'
 import { itemsOf } from '../../shared/group'
 import { now } from '../../shared/live'
@@ -41,11 +43,12 @@ for (const [key, role] of sides) {
       <FieldInput class="first" v-bind="field(`${at}amount`, true)" />
       <FieldInput v-bind="field(`${at}performed_on`, true)" />
       <FieldInput v-bind="field(`${at}kind`, true)" />
-      <el-form-item v-for="[key] in sides" :key="key" :label="t(key)" :error="step.errors.value[key]">
-        <el-select :model-value="step.inputs.value[key] as string" clearable filterable @update:model-value="step.setInput(key, $event)">
-          <el-option v-for="p in parties" :key="p.item" :value="p.item" :label="p.label" />
-        </el-select>
-      </el-form-item>
+      <FormField v-for="[key] in sides" :key="key" :label="t(key)" :control="`f-${key}`" :error="step.errors.value[key]">
+        <ChoiceSelect
+          :id="`f-${key}`" :model-value="step.inputs.value[key] as string" complete
+          :choices="parties.map((p) => ({ value: p.item, text: p.label }))" @update:model-value="step.setInput(key, $event)"
+        />
+      </FormField>
       <FieldInput v-if="version >= 8" v-bind="field(`${at}remark`)" />
     </div>
   </CaseDialog>

@@ -37,7 +37,7 @@ function take(role: string) {
   <div v-if="open" class="pile paste">
     <label class="small" for="roster">{{ t('pasteHow') }}</label>
     <p v-if="standing.some((n) => form.record.fields[`parties/${n}/name`]?.hidden)" class="note">{{ t('withheld') }}</p>
-    <el-input id="roster" v-model="text" type="textarea" :rows="5" wrap="off" />
+    <textarea id="roster" v-model="text" class="input" :rows="5" wrap="off" autocomplete="off" />
     <p v-if="list.people.length" class="row">
       <button v-for="role in ['applicant', 'respondent'] as const" :key="role" type="button" class="btn small" @click="take(role)">
         {{ t('addAs', { n: list.people.length, side: t(role) }) }}

@@ -1,8 +1,8 @@
 <script setup lang="ts">
 // The one form for a new colleague, and for changing one, and for giving a contact a login.
 import { computed, reactive, ref, watch } from 'vue'
-import ChoiceSelect from '../../forms/ChoiceSelect.vue'
 import { useSubmitKey } from '../../forms/submitkey'
+import ChoiceSelect from '../../kit/ChoiceSelect.vue'
 import ModalDialog from '../../kit/ModalDialog.vue'
 import { api, fieldErrors, newKey, sentence } from '../../shared/api'
 import { same, useBasis } from '../../shared/basis'
@@ -174,5 +174,4 @@ useSubmitKey(save)
 
 <style scoped>
 .pair { display: grid; grid-template-columns: repeat(auto-fit, minmax(200px, 1fr)); gap: 8px 12px; }
-.field :deep(.el-select__input) { padding: 0 !important; border: 0 !important; background: none !important; }
 </style>

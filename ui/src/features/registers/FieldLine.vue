@@ -14,8 +14,7 @@ const chooses = () => field.value.kind === 'one' || field.value.kind === 'many'
 function add() {
   field.value.options = [...(field.value.options ?? []), { title: '' }]
 }
-function pick(kind: Field['kind']) {
-  field.value.kind = kind
+function offerOptions() {
   if (chooses() && !props.table && !field.value.options?.length) add()
 }
 </script>
@@ -23,15 +22,17 @@ function pick(kind: Field['kind']) {
 <template>
   <tbody>
     <tr :class="{ 'is-error': problem }">
-      <td><el-input :id="`r-f${no}`" v-model="field.title" :maxlength="30" :aria-label="t('fieldTitle')" /></td>
+      <td><input :id="`r-f${no}`" v-model="field.title" class="input" :maxlength="30" :aria-label="t('fieldTitle')" autocomplete="off"></td>
       <td>
-        <el-select :id="`r-k${no}`" :model-value="field.kind" :disabled="isName()" :aria-label="t('fieldKind')" @change="pick">
-          <el-option v-for="k in kinds" :key="k" :value="k" :label="t(`kind.${k}`)" />
-        </el-select>
+        <select
+          :id="`r-k${no}`" v-model="field.kind" class="input" :disabled="isName()" :aria-label="t('fieldKind')" @change="offerOptions"
+        >
+          <option v-for="k in kinds" :key="k" :value="k">{{ t(`kind.${k}`) }}</option>
+        </select>
       </td>
-      <td><el-checkbox v-model="field.required" :disabled="isName()" :aria-label="`${field.title} ${t('required')}`" /></td>
-      <td><el-checkbox v-model="field.listed" :disabled="isName()" :aria-label="`${field.title} ${t('listed')}`" /></td>
-      <td><el-checkbox v-model="field.unique" :aria-label="`${field.title} ${t('unique')}`" /></td>
+      <td><input v-model="field.required" type="checkbox" :disabled="isName()" :aria-label="`${field.title} ${t('required')}`"></td>
+      <td><input v-model="field.listed" type="checkbox" :disabled="isName()" :aria-label="`${field.title} ${t('listed')}`"></td>
+      <td><input v-model="field.unique" type="checkbox" :aria-label="`${field.title} ${t('unique')}`"></td>
       <td class="tools">
         <template v-if="!isName()">
           <button type="button" class="btn link" :aria-label="`${t('up')} ${field.title}`" @click="emit('move', -1)">↑</button>
@@ -46,7 +47,10 @@ function pick(kind: Field['kind']) {
         <template v-else>
           <span class="soft">{{ t('options') }}</span>
           <span v-for="(o, i) in field.options" :key="i" class="option">
-            <el-input :id="`r-o${no}-${i}`" v-model="o.title" :maxlength="30" :aria-label="`${field.title} ${t('options')} ${i + 1}`" />
+            <input
+              :id="`r-o${no}-${i}`" v-model="o.title" class="input" :maxlength="30" :aria-label="`${field.title} ${t('options')} ${i + 1}`"
+              autocomplete="off"
+            >
             <button type="button" class="btn link" :aria-label="`${t('remove')} ${o.title}`" @click="field.options?.splice(i, 1)">✕</button>
           </span>
           <button type="button" class="btn link" @click="add">＋ {{ t('optionAdd') }}</button>

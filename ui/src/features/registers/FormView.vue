@@ -2,6 +2,8 @@
 // A register of the township's own: begun as a copy of one that exists, and
 // described in a form. The box writes the definition.
 import { computed, ref, type Ref } from 'vue'
+import CheckGroup from '../../kit/CheckGroup.vue'
+import NumberInput from '../../kit/NumberInput.vue'
 import PageHead from '../../kit/PageHead.vue'
 import { api, fieldErrors } from '../../shared/api'
 import { useBasis } from '../../shared/basis'
@@ -105,27 +107,29 @@ function move(i: number, by: number) {
   <form v-else class="card form" novalidate @submit.prevent="put(false)">
     <div class="row top">
       <label class="grow">
-        {{ t('formTitle') }} <el-input id="r-title" v-model="form.title" :maxlength="30" :placeholder="t('formExample')" />
+        {{ t('formTitle') }}
+        <input id="r-title" v-model="form.title" class="input" :maxlength="30" :placeholder="t('formExample')" autocomplete="off">
       </label>
-      <label>{{ t('formDays') }} <el-input-number id="r-days" v-model="form.days" :min="7" :max="1095" /></label>
+      <label>{{ t('formDays') }} <NumberInput id="r-days" v-model="form.days" :min="7" :max="1095" /></label>
       <label>
         {{ t('formBeside') }}
-        <el-select v-model="form.beside" clearable>
-          <el-option v-for="k in all.filter((x) => !own(x.id))" :key="k.id" :value="k.id" :label="say(k.title)" />
-        </el-select>
+        <select v-model="form.beside" class="input">
+          <option :value="undefined" />
+          <option v-for="k in all.filter((x) => !own(x.id))" :key="k.id" :value="k.id">{{ say(k.title) }}</option>
+        </select>
       </label>
       <label>
         {{ t('formMenu') }}
-        <el-select id="r-menu" :model-value="form.menu ?? 0" @change="(place: number) => (form!.menu = place)">
-          <el-option v-for="(place, name) in places" :key="name" :value="place" :label="t(name)" />
-        </el-select>
+        <select id="r-menu" class="input" :value="form.menu ?? 0" @change="form.menu = Number(($event.target as HTMLSelectElement).value)">
+          <option v-for="(place, name) in places" :key="name" :value="place">{{ t(name) }}</option>
+        </select>
       </label>
     </div>
     <fieldset v-for="who in (['keepers', 'readers'] as const)" :key="who">
       <legend>{{ t(who) }}</legend>
-      <el-checkbox-group v-model="form[who]">
-        <el-checkbox v-for="r in roles" :key="r.code" :value="r.code" :disabled="desk.includes(r.code)">{{ optionText(r) }}</el-checkbox>
-      </el-checkbox-group>
+      <CheckGroup
+        v-model="form[who]" :choices="roles.map((r) => ({ value: r.code, text: optionText(r), disabled: desk.includes(r.code) }))"
+      />
     </fieldset>
     <table class="data">
       <thead>

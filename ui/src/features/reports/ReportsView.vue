@@ -4,6 +4,7 @@
 import { computed, ref, watch } from 'vue'
 import { useRoute, useRouter } from 'vue-router'
 import EmptyState from '../../kit/EmptyState.vue'
+import GrowingText from '../../kit/GrowingText.vue'
 import LoadState from '../../kit/LoadState.vue'
 import ModalDialog from '../../kit/ModalDialog.vue'
 import PageHead from '../../kit/PageHead.vue'
@@ -56,7 +57,8 @@ watch(data, async (r) => {
     ...(kept?.data as Record<string, string>),
   }
 })
-function typed() {
+function write(field: string, text = '') {
+  texts.value[field] = text
   touched.value = true
   keeper?.save(texts.value)
 }
@@ -121,15 +123,13 @@ const zero = computed(() => left.value.filter((c) => data.value!.places.total.fi
 <template>
   <PageHead>
     <SpanChoice v-if="months.data.value" v-model="span" />
-    <el-select
-      v-if="months.data.value"
-      :model-value="month"
-      :aria-label="t('month')"
-      class="month"
-      @change="(m: string) => router.push(`/reports/${m}`)"
+    <select
+      v-if="months.data.value" class="input month" :value="month" :aria-label="t('month')"
+      @change="router.push(`/reports/${($event.target as HTMLSelectElement).value}`)"
     >
-      <el-option v-for="m in ofSpan(span)" :key="m.month" :value="m.month" :label="labelled(periodTitle(m.month), t(m.state))" />
-    </el-select>
+      <option v-if="!ofSpan(span).some((m) => m.month === month)" :value="month" disabled>{{ month }}</option>
+      <option v-for="m in ofSpan(span)" :key="m.month" :value="m.month">{{ labelled(periodTitle(m.month), t(m.state)) }}</option>
+    </select>
     <template v-if="data">
       <PrintButton :href="`/api/v1/reports/${month}/paper`" :word="`/api/v1/reports/${month}/docx`" />
       <a class="btn" :href="`/api/v1/reports/${month}/sheet`">Excel</a>
@@ -169,15 +169,9 @@ const zero = computed(() => left.value.filter((c) => data.value!.places.total.fi
         <p v-for="line in s.lines" :key="line">{{ line }}</p>
         <BarList v-if="bars(i).length > 1" :bars="bars(i)" />
         <template v-if="s.field">
-          <el-input
-            v-if="data.may_write"
-            v-model="texts[s.field]"
-            type="textarea"
-            :autosize="{ minRows: 2 }"
-            :aria-label="s.title"
-            :placeholder="t('write')"
-            maxlength="4000"
-            @input="typed"
+          <GrowingText
+            v-if="data.may_write" :model-value="texts[s.field]" :aria-label="s.title" :placeholder="t('write')" maxlength="4000"
+            @update:model-value="write(s.field, $event)"
           />
           <p v-else-if="s.text" class="wrap">{{ s.text }}</p>
           <p v-else-if="!s.lines.length" class="soft">—</p>
@@ -206,7 +200,7 @@ const zero = computed(() => left.value.filter((c) => data.value!.places.total.fi
     <MatterTable v-else :label="behind.title" :rows="behind.rows" />
   </ModalDialog>
   <ModalDialog v-if="reopening" :title="t('reopen')" @close="reopening = false">
-    <el-input v-model="why" type="textarea" :rows="3" :aria-label="t('why')" :placeholder="t('why')" />
+    <textarea v-model="why" class="input" :rows="3" :aria-label="t('why')" :placeholder="t('why')" autocomplete="off" />
     <p v-if="task.problem.value" class="error" role="alert">{{ task.problem.value }}</p>
     <template #footer>
       <button type="button" class="btn main" :disabled="!why.trim() || task.busy.value" @click="reopen">{{ t('reopen') }}</button>

@@ -2,7 +2,7 @@
 // An incident: people first, then what is to be done by whom and until
 // when, and what there is to do it with. The timeline stands beside it.
 import { computed } from 'vue'
-import ChoiceSelect from '../../forms/ChoiceSelect.vue'
+import ChoiceSelect from '../../kit/ChoiceSelect.vue'
 import { itemsOf } from '../../shared/group'
 import { dateTime, hourMinute } from '../../shared/i18n'
 import { serverNow } from '../../shared/live'
@@ -54,7 +54,7 @@ const grave = (key: string, n?: number | null) => !!n && key !== 'moved'
         <p v-for="s in incident.shelters" :key="s.name">{{ housed(s) }}</p>
         <p v-if="incident.commander">{{ t('incident.commander', { name: incident.commander }) }}</p>
       </div>
-      <el-button v-if="may('people')" @click="emit('people')">{{ t('incident.count') }}</el-button>
+      <button v-if="may('people')" type="button" class="btn" @click="emit('people')">{{ t('incident.count') }}</button>
     </div>
     <p v-if="incident.scene" class="row">
       <b>{{ incident.scene.place }}</b>
@@ -81,28 +81,24 @@ const grave = (key: string, n?: number | null) => !!n && key !== 'moved'
               <span v-if="called(x.n, u.code)" class="call">
                 <input
                   v-model="call!.who"
-                  class="time"
+                  class="input time"
                   maxlength="60"
                   autofocus
                   :aria-label="t('incident.toldWho', { unit: u.name })"
                   :placeholder="t('incident.toldWho', { unit: '' })"
                   @keydown.enter="write"
                 >
-                <input v-model="call!.at" type="time" class="time" :aria-label="t('incident.when')">
-                <el-button size="small" type="primary" :disabled="busy || !call!.who.trim()" @click="write">
+                <input v-model="call!.at" type="time" class="input time" :aria-label="t('incident.when')">
+                <button type="button" class="btn main small" :disabled="busy || !call!.who.trim()" @click="write">
                   {{ t('incident.told') }}
-                </el-button>
+                </button>
               </span>
-              <el-button
-                v-else
-                link
-                size="small"
-                type="primary"
-                :aria-label="`${t('incident.noteTold')}: ${u.name}, ${x.task}`"
+              <button
+                v-else type="button" class="btn link small" :aria-label="`${t('incident.noteTold')}: ${u.name}, ${x.task}`"
                 @click="dialled(x.n, u.code)"
               >
                 {{ t('incident.noteTold') }}
-              </el-button>
+              </button>
             </template>
             <span v-if="u.departed_at" class="green">{{ t('incident.departed', { time: hourMinute(u.departed_at) }) }}</span>
             <span v-if="u.arrived_at" class="green">{{ t('incident.arrived', { time: hourMinute(u.arrived_at) }) }}</span>
@@ -121,36 +117,25 @@ const grave = (key: string, n?: number | null) => !!n && key !== 'moved'
           </div>
         </div>
         <span class="small" :class="x.look.tone">{{ x.look.text }} <template v-if="x.done_at">{{ x.done_by }}</template></span>
-        <label v-if="late === x.n" class="small">{{ t('incident.happened') }} <input v-model="clock" type="time" class="time"></label>
-        <el-button
-          v-else-if="x.next || x.may_finish"
-          link
-          size="small"
-          :title="t('step.late')"
-          :aria-label="`${t('incident.earlier')}: ${x.task}`"
-          @click="begin(x.n)"
+        <label v-if="late === x.n" class="small">{{ t('incident.happened') }} <input v-model="clock" type="time" class="input time"></label>
+        <button
+          v-else-if="x.next || x.may_finish" type="button" class="btn link small" :title="t('step.late')"
+          :aria-label="`${t('incident.earlier')}: ${x.task}`" @click="begin(x.n)"
         >
           {{ t('incident.earlier') }}
-        </el-button>
-        <el-button
-          v-if="x.next"
-          type="primary"
-          size="small"
-          :disabled="busy"
-          :aria-label="`${t(`incident.${x.next}`)}: ${x.task}`"
+        </button>
+        <button
+          v-if="x.next" type="button" class="btn main small" :disabled="busy" :aria-label="`${t(`incident.${x.next}`)}: ${x.task}`"
           @click="say(x, when(x.n)).then(told)"
         >
           {{ t(`incident.${x.next}`) }}
-        </el-button>
-        <el-button
-          v-if="x.may_finish"
-          size="small"
-          :disabled="busy"
-          :aria-label="`${t('incident.done')}: ${x.task}`"
+        </button>
+        <button
+          v-if="x.may_finish" type="button" class="btn small" :disabled="busy" :aria-label="`${t('incident.done')}: ${x.task}`"
           @click="finish(x.n, when(x.n)).then(told)"
         >
           {{ t('incident.done') }}
-        </el-button>
+        </button>
       </li>
     </ul>
     <h2>{{ t('incident.resources') }} <span class="num">{{ resources.length }}</span></h2>
@@ -175,15 +160,7 @@ ul { padding: 0; list-style: none; }
 li { min-height: 38px; padding: 6px 4px; border-top: 1px solid var(--line); }
 .mine { background: var(--brand-pale); }
 .unit { width: 220px; }
-.time {
-  min-height: 28px;
-  padding: 0 6px;
-  border: 1px solid var(--edge);
-  border-radius: 4px;
-  background: var(--card);
-  color: inherit;
-  font: inherit;
-}
+.time { display: inline-block; width: auto; }
 .call { display: inline-flex; flex-wrap: wrap; gap: 6px; }
 .unit-says > * { margin-left: 8px; }
 </style>

@@ -1,8 +1,8 @@
 <script setup lang="ts">
 // Beside the form of a new response: fills in the plan's tasks, asks who answers to its posts, and lets a leader change the plan.
 import { computed, ref } from 'vue'
-import ChoiceSelect from '../../forms/ChoiceSelect.vue'
 import EntryDialog from '../../forms/EntryDialog.vue'
+import ChoiceSelect from '../../kit/ChoiceSelect.vue'
 import { api } from '../../shared/api'
 import { t } from '../../shared/i18n'
 import type { Intake } from '../../shared/intake'

@@ -40,13 +40,15 @@ const paper = computed(() => `/api/v1/records/${props.record.id}/papers/county_r
     <div class="row">
       <h2 class="grow">{{ t('incident.report') }}</h2>
       <a :href="paper" target="_blank" rel="noopener">{{ t('incident.print') }}</a>
-      <el-button v-if="report.may_do && report.joined" link type="primary" :disabled="busy" @click="run(() => download('/county/stick'))">
+      <button
+        v-if="report.may_do && report.joined" type="button" class="btn link" :disabled="busy" @click="run(() => download('/county/stick'))"
+      >
         {{ t('incident.stick') }}
-      </el-button>
+      </button>
     </div>
     <p v-if="report.may_do || !waits" :class="state.tone"><b>{{ state.shape }} {{ state.text }}</b></p>
     <p v-if="report.may_take">
-      <el-button type="primary" size="large" :disabled="busy" @click="accept">{{ t('incident.take') }}</el-button>
+      <button type="button" class="btn main take" :disabled="busy" @click="accept">{{ t('incident.take') }}</button>
     </p>
     <template v-if="byPhone">
       <p>{{ t(report.joined ? 'incident.cut' : 'incident.alone') }}</p>
@@ -58,22 +60,18 @@ const paper = computed(() => `/api/v1/records/${props.record.id}/papers/county_r
       <p v-for="l in report.lines" :key="l" class="line">{{ l }}</p>
     </details>
     <form v-if="calling" class="row" @submit.prevent="said">
-      <el-input
-        v-model="who"
-        class="grow"
-        :aria-label="t('incident.whoTook')"
-        :placeholder="t('incident.whoTook')"
-        maxlength="60"
-        autofocus
-      />
-      <input v-model="at" type="time" class="time" :aria-label="t('incident.when')" required>
-      <el-button type="primary" native-type="submit" :disabled="busy || !who.trim()">{{ t('incident.phoned') }}</el-button>
+      <input
+        v-model="who" class="input grow" :aria-label="t('incident.whoTook')" :placeholder="t('incident.whoTook')" maxlength="60" autofocus
+        autocomplete="off"
+      >
+      <input v-model="at" type="time" class="input time" :aria-label="t('incident.when')" required>
+      <button type="submit" class="btn main" :disabled="busy || !who.trim()">{{ t('incident.phoned') }}</button>
     </form>
     <p v-else-if="report.may_do" class="row">
-      <el-button v-if="report.joined" :type="waits && !byPhone ? 'primary' : undefined" @click="emit('report', next)">
+      <button v-if="report.joined" type="button" class="btn" :class="{ main: waits && !byPhone }" @click="emit('report', next)">
         {{ t('incident.send', { to: report.to ?? '' }) }}
-      </el-button>
-      <el-button :type="byPhone ? 'primary' : undefined" @click="call">{{ t('incident.phoned') }}</el-button>
+      </button>
+      <button type="button" class="btn" :class="{ main: byPhone }" @click="call">{{ t('incident.phoned') }}</button>
     </p>
     <p v-if="problem" class="error" role="alert">{{ problem }}</p>
   </section>
@@ -83,9 +81,7 @@ const paper = computed(() => `/api/v1/records/${props.record.id}/papers/county_r
 .report { display: grid; gap: 8px; }
 .loud { border: 2px solid var(--red); }
 .phone a { font-size: 30px; font-weight: 700; }
+.take { padding: 8px 20px; }
 .line { margin-top: 4px; }
-.time {
-  min-height: 32px; padding: 0 8px; border: 1px solid var(--line); border-radius: 4px;
-  background: var(--card); color: inherit; font: inherit;
-}
+.time { display: inline-block; width: auto; }
 </style>

@@ -2,7 +2,7 @@
 // Two matters side by side. The person says whether they are one, and which
 // of them goes on; the other keeps its number and is answered with it.
 import { computed, ref } from 'vue'
-import ChoiceSelect from '../../forms/ChoiceSelect.vue'
+import ChoiceSelect from '../../kit/ChoiceSelect.vue'
 import LoadState from '../../kit/LoadState.vue'
 import ModalDialog from '../../kit/ModalDialog.vue'
 import { api } from '../../shared/api'

@@ -1,7 +1,7 @@
 <script setup lang="ts">
 // The topic of an event that is being written. Only a choice is sent, so a topic that nobody chose goes on following the words.
 import { computed } from 'vue'
-import ChoiceSelect from '../../forms/ChoiceSelect.vue'
+import ChoiceSelect from '../../kit/ChoiceSelect.vue'
 import type { Intake } from '../../shared/intake'
 import { useReference } from '../../shared/stores/reference'
 import { t } from './words'

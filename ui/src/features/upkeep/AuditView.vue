@@ -1,7 +1,7 @@
 <script setup lang="ts">
 // The chained audit in sentences, latest first. The box applies the filters.
 import { computed, reactive, ref, watch } from 'vue'
-import ChoiceSelect from '../../forms/ChoiceSelect.vue'
+import ChoiceSelect from '../../kit/ChoiceSelect.vue'
 import DataTable from '../../kit/DataTable.vue'
 import EmptyState from '../../kit/EmptyState.vue'
 import LoadState from '../../kit/LoadState.vue'

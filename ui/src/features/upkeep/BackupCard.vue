@@ -2,7 +2,9 @@
 // The backup that the box makes every night: where to, when, how many stay,
 // and how the last one went.
 import { computed, onBeforeUnmount, onMounted, reactive, ref } from 'vue'
+import ConfirmButton from '../../kit/ConfirmButton.vue'
 import LoadState from '../../kit/LoadState.vue'
+import NumberInput from '../../kit/NumberInput.vue'
 import { api, fieldErrors } from '../../shared/api'
 import { useBasis } from '../../shared/basis'
 import { size } from '../../shared/i18n'
@@ -76,24 +78,22 @@ const reset = () => run(async () => {
       </p>
       <div class="row fields">
         <label for="backup-dir">{{ t('backup.dir') }}</label>
-        <el-input id="backup-dir" v-model="form.dir" class="dir" :placeholder="t('backup.auto')" />
+        <input id="backup-dir" v-model="form.dir" class="input dir" :placeholder="t('backup.auto')" autocomplete="off">
         <label for="backup-hour">{{ t('backup.hour') }}</label>
-        <el-input-number id="backup-hour" v-model="form.hour" :min="0" :max="23" controls-position="right" @change="touched = true" />
+        <NumberInput id="backup-hour" v-model="form.hour" :min="0" :max="23" />
         <label for="backup-keep">{{ t('backup.keep') }}</label>
-        <el-input-number id="backup-keep" v-model="form.keep" :min="1" :max="400" controls-position="right" @change="touched = true" />
+        <NumberInput id="backup-keep" v-model="form.keep" :min="1" :max="400" />
       </div>
       <p v-if="data.places.length" class="row soft small">
         {{ t('backup.places') }}
         <button v-for="place in data.places" :key="place" type="button" class="btn small" @click="choose(place)">{{ place }}</button>
       </p>
-      <el-checkbox v-if="same" v-model="form.own_disk" @change="touched = true">{{ t('backup.ownDisk') }}</el-checkbox>
+      <label v-if="same" class="check"><input v-model="form.own_disk" type="checkbox">{{ t('backup.ownDisk') }}</label>
       <p v-if="refused" class="error" role="alert">{{ refused }}</p>
       <p class="row">
         <button type="submit" class="btn main" :disabled="busy">{{ t('backup.save') }}</button>
         <button type="button" class="btn" :disabled="busy || data.running" @click="now">{{ t('backup.now') }}</button>
-        <el-popconfirm v-if="data.dir" :title="t('backup.resetSure')" width="300" @confirm="reset">
-          <template #reference><button type="button" class="btn" :disabled="busy">{{ t('backup.reset') }}</button></template>
-        </el-popconfirm>
+        <ConfirmButton v-if="data.dir" :disabled="busy" :text="t('backup.reset')" :question="t('backup.resetSure')" @confirm="reset" />
       </p>
       <p class="soft small">{{ t('backup.hint') }}</p>
     </form>
@@ -106,5 +106,5 @@ h2 { margin-bottom: 8px; }
 .stack { display: grid; grid-template-columns: minmax(0, 1fr); gap: 10px; }
 .fields { flex-wrap: wrap; }
 .dir { width: 300px; }
-.fields .el-input-number { width: 100px; }
+.fields [type=number] { width: 100px; }
 </style>

@@ -54,7 +54,7 @@ const save = () =>
     <p v-if="data.problem" class="amber">▲ {{ data.problem }}</p>
     <p v-if="data.compared_at" class="soft">{{ t('clockset.compared') }} <time>{{ dateTime(data.compared_at) }}</time></p>
     <ClockSource v-model:source="source" v-model:server="server" />
-    <el-checkbox v-model="compared">{{ t('setup.clockOK') }}</el-checkbox>
+    <label class="check"><input v-model="compared" type="checkbox">{{ t('setup.clockOK') }}</label>
     <p v-if="refused" class="error" role="alert">{{ refused }}</p>
     <p>
       <button type="submit" class="btn main" :disabled="busy || !source || (source === 'ntp' && !server.trim())">

@@ -5,6 +5,7 @@ import DataTable from '../../kit/DataTable.vue'
 import LoadState from '../../kit/LoadState.vue'
 import PageHead from '../../kit/PageHead.vue'
 import PrintButton from '../../kit/PrintButton.vue'
+import ProgressBar from '../../kit/ProgressBar.vue'
 import type { Column } from '../../kit/table'
 import { api } from '../../shared/api'
 import FirstDay from '../../shared/admin/FirstDay.vue'
@@ -121,7 +122,7 @@ const wallKey = (w: { name: string; seen_at: number }) => `${w.name} ${w.seen_at
     <section class="card bars">
       <template v-for="b in bars" :key="b.text">
         <p class="num">{{ b.text }}</p>
-        <el-progress :percentage="b.percent" :aria-label="b.text" />
+        <ProgressBar :percent="b.percent" :label="b.text" />
       </template>
     </section>
     <section class="card">

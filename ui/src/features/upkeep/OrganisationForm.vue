@@ -2,7 +2,10 @@
 // One organisation: its names, what it belongs to, where it lies; made,
 // changed, closed and opened again.
 import { computed, ref, watch } from 'vue'
-import ChoiceSelect from '../../forms/ChoiceSelect.vue'
+import ChoiceSelect from '../../kit/ChoiceSelect.vue'
+import ConfirmButton from '../../kit/ConfirmButton.vue'
+import FormField from '../../kit/FormField.vue'
+import RadioGroup from '../../kit/RadioGroup.vue'
 import { api, fieldErrors, newKey } from '../../shared/api'
 import { useBasis } from '../../shared/basis'
 import { useTask } from '../../shared/resource'
@@ -119,6 +122,7 @@ function endHandover() {
   if (handover.value === 'done') void attempt(async () => {})
   handover.value = ''
 }
+const reasons = computed(() => reference.table('organisation_reason').map((o) => ({ value: o.code, text: optionText(o) })))
 </script>
 
 <template>
@@ -129,76 +133,65 @@ function endHandover() {
       <button type="button" class="btn link" :aria-label="t('common.cancel')" @click="emit('close')">×</button>
     </div>
     <p v-if="keeper" class="note">{{ t('org.keeper', { name: keeper }) }}</p>
-    <el-form v-else label-position="top" class="form" @submit.prevent="save">
+    <form v-else class="form" @submit.prevent="save">
       <template v-if="!old">
-        <el-form-item :label="t('org.level')" label-for="o-level" required :error="errors.level">
-          <el-select id="o-level" v-model="form.level">
-            <el-option v-for="l in levels" :key="l" :value="l" :label="t(`level.${l}` as Key)" />
-          </el-select>
-        </el-form-item>
-        <el-form-item v-if="form.level === 'township'" :label="t('org.code')" label-for="o-code" required :error="errors.code">
-          <el-input id="o-code" v-model="form.code" maxlength="24" />
-        </el-form-item>
+        <FormField :label="t('org.level')" control="o-level" required :error="errors.level">
+          <select id="o-level" v-model="form.level" class="input">
+            <option v-for="l in levels" :key="l" :value="l">{{ t(`level.${l}` as Key) }}</option>
+          </select>
+        </FormField>
+        <FormField v-if="form.level === 'township'" :label="t('org.code')" control="o-code" required :error="errors.code">
+          <input id="o-code" v-model="form.code" class="input" maxlength="24" autocomplete="off">
+        </FormField>
       </template>
-      <el-form-item :label="t('org.name')" label-for="o-name" required :error="errors.name">
-        <el-input id="o-name" v-model="form.name" maxlength="60" />
-      </el-form-item>
-      <el-form-item :label="t('org.abbr')" label-for="o-abbr" :required="committee" :error="errors.abbr">
-        <el-input id="o-abbr" v-model="form.abbr" maxlength="12" />
+      <FormField :label="t('org.name')" control="o-name" required :error="errors.name">
+        <input id="o-name" v-model="form.name" class="input" maxlength="60" autocomplete="off">
+      </FormField>
+      <FormField :label="t('org.abbr')" control="o-abbr" :required="committee" :error="errors.abbr">
+        <input id="o-abbr" v-model="form.abbr" class="input" maxlength="12" autocomplete="off">
         <p v-if="committee" class="soft small">{{ t('org.abbrHint', { abbr: form.abbr.trim() || '××', year }) }}</p>
-      </el-form-item>
-      <el-form-item :label="t('org.phone')" label-for="o-phone" :error="errors.phone">
-        <el-input id="o-phone" v-model="form.phone" maxlength="20" inputmode="tel" />
-      </el-form-item>
-      <el-form-item
-        v-if="old?.level !== 'county'"
-        class="wide"
-        :label="t('org.parent')"
-        label-for="o-parent"
-        required
-        :error="errors.parent"
-      >
+      </FormField>
+      <FormField :label="t('org.phone')" control="o-phone" :error="errors.phone">
+        <input id="o-phone" v-model="form.phone" class="input" maxlength="20" inputmode="tel" autocomplete="off">
+      </FormField>
+      <FormField v-if="old?.level !== 'county'" class="wide" :label="t('org.parent')" control="o-parent" required :error="errors.parent">
         <ChoiceSelect
           id="o-parent"
           :model-value="form.parent"
           :choices="parents"
           @update:model-value="(v) => (form.parent = (v as string) ?? '')"
         />
-      </el-form-item>
-      <el-form-item :label="t('org.lng')" label-for="o-lng" :error="errors.point">
-        <el-input id="o-lng" v-model="form.lng" inputmode="decimal" placeholder="120.3912" />
-      </el-form-item>
-      <el-form-item :label="t('org.lat')" label-for="o-lat">
-        <el-input id="o-lat" v-model="form.lat" inputmode="decimal" placeholder="29.7983" />
-      </el-form-item>
-      <el-form-item
-        v-if="['county', 'township', 'village'].includes(form.level)" :label="t('org.population')" label-for="o-population"
+      </FormField>
+      <FormField :label="t('org.lng')" control="o-lng" :error="errors.point">
+        <input id="o-lng" v-model="form.lng" class="input" inputmode="decimal" placeholder="120.3912" autocomplete="off">
+      </FormField>
+      <FormField :label="t('org.lat')" control="o-lat">
+        <input id="o-lat" v-model="form.lat" class="input" inputmode="decimal" placeholder="29.7983" autocomplete="off">
+      </FormField>
+      <FormField
+        v-if="['county', 'township', 'village'].includes(form.level)" :label="t('org.population')" control="o-population"
         :error="errors.population"
       >
-        <el-input id="o-population" v-model="form.population" maxlength="8" inputmode="numeric" />
-      </el-form-item>
-      <el-form-item v-if="old" class="wide" :label="t('org.reason')" :error="errors.reason">
-        <el-radio-group v-model="reason" :aria-label="t('org.reason')">
-          <el-radio v-for="o in reference.table('organisation_reason')" :key="o.code" :value="o.code">{{ optionText(o) }}</el-radio>
-        </el-radio-group>
-      </el-form-item>
+        <input id="o-population" v-model="form.population" class="input" maxlength="8" inputmode="numeric" autocomplete="off">
+      </FormField>
+      <FormField v-if="old" class="wide" :label="t('org.reason')" :error="errors.reason">
+        <RadioGroup v-model="reason" :label="t('org.reason')" :choices="reasons" />
+      </FormField>
       <p v-if="problem" class="error wide" role="alert">{{ problem }}</p>
       <p class="row wide">
         <button type="submit" class="btn main" :disabled="!form.name.trim() || (!!old && !Object.keys(changed()).length) || busy">
           {{ t('form.save') }}
         </button>
         <span class="grow" />
-        <el-popconfirm v-if="old?.closed" :title="t('org.openAsk', { name: old.name })" width="280" @confirm="reopen">
-          <template #reference>
-            <button type="button" class="btn" :disabled="!reason">{{ t('org.open') }}</button>
-          </template>
-        </el-popconfirm>
+        <ConfirmButton
+          v-if="old?.closed" :disabled="!reason" :text="t('org.open')" :question="t('org.openAsk', { name: old.name })" @confirm="reopen"
+        />
         <button v-if="old && old.level !== 'county' && old.code !== box.organisation" type="button" class="btn" @click="handover = 'open'">
           {{ t('org.handOver') }}
         </button>
       </p>
       <p v-if="old && !reason" class="soft small wide">{{ t(old.closed ? 'org.reasonFirst' : 'org.howToClose') }}</p>
-    </el-form>
+    </form>
     <HandOverDialog v-if="old && handover" :from="old.code" @done="handover = 'done'" @close="endHandover" />
   </section>
 </template>

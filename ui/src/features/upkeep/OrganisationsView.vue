@@ -5,7 +5,9 @@ import { computed, ref } from 'vue'
 import FilePick from '../../forms/FilePick.vue'
 import ImportErrors from '../../forms/ImportErrors.vue'
 import ImportMapping from '../../forms/ImportMapping.vue'
+import ClearableInput from '../../kit/ClearableInput.vue'
 import PageHead from '../../kit/PageHead.vue'
+import TreeView from '../../kit/TreeView.vue'
 import { api } from '../../shared/api'
 import { useTask } from '../../shared/resource'
 import { useReference } from '../../shared/stores/reference'
@@ -59,11 +61,7 @@ const counts = computed(() => {
 const unfolded = computed(() =>
   reference.organisations.length <= 80 ? reference.organisations.map((o) => o.code) : tree.value.map((n) => n.code),
 )
-const treeView = ref<{ filter: (w: string) => void }>()
-const fits = (w: string, o: unknown) => {
-  const n = o as Node
-  return !w || n.name.includes(w) || n.code.startsWith(w) || (n.initials ?? '').includes(w.toLowerCase())
-}
+const fits = (w: string, n: Node) => !w || n.name.includes(w) || n.code.startsWith(w) || (n.initials ?? '').includes(w.toLowerCase())
 
 // A list is read and shown first; it counts when somebody says so.
 const file = ref<File | null>(null)
@@ -99,13 +97,7 @@ const importList = () => run(async () => {
 
 <template>
   <PageHead :hint="t('admin.divisionsFile')">
-    <el-input
-      v-model="word"
-      clearable
-      :placeholder="t('picker.hint')"
-      :aria-label="t('picker.hint')"
-      @input="(w: string) => treeView?.filter(w)"
-    />
+    <ClearableInput v-model="word" class="find" :placeholder="t('picker.hint')" :aria-label="t('picker.hint')" />
     <button type="button" class="btn main" @click="make">＋ {{ t('org.new') }}</button>
     <RouterLink class="btn" :to="{ path: '/import', query: { kind: 'villages' } }">{{ t('org.importVillages') }}</RouterLink>
     <FilePick :disabled="busy" :text="t('admin.importDivisions')" @pick="pick" />
@@ -135,24 +127,13 @@ const importList = () => run(async () => {
   </p>
   <div class="halves">
     <section class="card">
-      <el-tree
-        ref="treeView"
-        :data="tree"
-        node-key="code"
-        :props="{ label: 'name' }"
-        :default-expanded-keys="unfolded"
-        :filter-node-method="fits"
-        highlight-current
-        @node-click="open"
-      >
-        <template #default="{ data }">
-          <span class="node">
-            <b :class="{ closed: data.closed }">{{ data.name }}</b> <span class="soft small">
-              {{ t(`level.${data.level}` as Key) }}
-            </span> <span class="soft small num">{{ officialCode(data) }}</span>
-          </span>
-        </template>
-      </el-tree>
+      <TreeView v-slot="{ node }" :nodes="tree" :unfolded="unfolded" :word="word" :fits="fits" @pick="open">
+        <span class="node">
+          <b :class="{ closed: node.closed }">{{ node.name }}</b> <span class="soft small">
+            {{ t(`level.${node.level}` as Key) }}
+          </span> <span class="soft small num">{{ officialCode(node) }}</span>
+        </span>
+      </TreeView>
     </section>
     <OrganisationForm
       v-if="editing"
@@ -170,6 +151,7 @@ const importList = () => run(async () => {
 </template>
 
 <style scoped>
+.find { width: 260px; }
 .read { display: grid; gap: var(--gap); margin-top: 10px; }
 .counts { margin: 10px 0; }
 .halves { display: grid; grid-template-columns: minmax(0, 1fr) minmax(360px, 460px); gap: var(--gap); align-items: start; }

@@ -1,6 +1,7 @@
 <script setup lang="ts">
 // After a restore: what is missing, and what may have come back to life. It stands until the system administrator ends it.
 import { computed } from 'vue'
+import ConfirmButton from '../../kit/ConfirmButton.vue'
 import { api } from '../../shared/api'
 import { dateTime } from '../../shared/i18n'
 import { useResource, useTask } from '../../shared/resource'
@@ -42,9 +43,10 @@ const finish = () => run(async () => {
       <li><b>{{ t('restored.numbers') }}</b> {{ t('restored.gap', { n: data.gap }) }}</li>
     </ol>
     <p v-if="refused" class="error" role="alert">{{ refused }}</p>
-    <el-popconfirm v-if="session.has('system_admin') && !waits" :title="t('restored.sure')" width="300" @confirm="finish">
-      <template #reference><button type="button" class="btn" :disabled="busy">{{ t('restored.finish') }}</button></template>
-    </el-popconfirm>
+    <ConfirmButton
+      v-if="session.has('system_admin') && !waits" :disabled="busy" :text="t('restored.finish')" :question="t('restored.sure')"
+      @confirm="finish"
+    />
   </section>
 </template>
 

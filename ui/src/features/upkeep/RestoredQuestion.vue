@@ -1,6 +1,7 @@
 <script setup lang="ts">
 // The one question after a restore: which keys, displays and emergency codes still hold. Nothing is chosen beforehand.
 import { computed, reactive } from 'vue'
+import ConfirmButton from '../../kit/ConfirmButton.vue'
 import { api } from '../../shared/api'
 import { useTask } from '../../shared/resource'
 import { useSession } from '../../shared/stores/session'
@@ -32,11 +33,10 @@ const send = () => run(() => api.post('/restore-review/answer', { body: { revoke
     </tbody>
   </table>
   <p v-if="problem" class="error" role="alert">{{ problem }}</p>
-  <el-popconfirm v-if="answers" :title="t('restored.answer.sure', { n: revoke.length })" width="300" @confirm="send">
-    <template #reference>
-      <button type="button" class="btn primary" :disabled="busy || !complete">{{ t('restored.answer') }}</button>
-    </template>
-  </el-popconfirm>
+  <ConfirmButton
+    v-if="answers" class="main" :disabled="busy || !complete" :text="t('restored.answer')"
+    :question="t('restored.answer.sure', { n: revoke.length })" @confirm="send"
+  />
   <p v-else class="soft">{{ t('restored.answer.who') }}</p>
 </template>
 

@@ -3,6 +3,7 @@
 // takes its text sizes, and keeps panels off the bezels.
 import { computed, reactive } from 'vue'
 import ModalDialog from '../../kit/ModalDialog.vue'
+import NumberInput from '../../kit/NumberInput.vue'
 import { api } from '../../shared/api'
 import { useBasis } from '../../shared/basis'
 import { useTask } from '../../shared/resource'
@@ -53,22 +54,18 @@ const save = () =>
 
 <template>
   <ModalDialog :title="t('screen.about')" @close="emit('close')">
-    <form class="fields" @submit.prevent="save">
+    <!-- A measure may be finer than the step of its arrows. -->
+    <form class="fields" novalidate @submit.prevent="save">
       <label for="display-name">{{ t('admin.displayName') }}</label>
-      <el-input id="display-name" v-model="form.name" maxlength="60" />
+      <input id="display-name" v-model="form.name" class="input" maxlength="60" autocomplete="off">
       <label for="display-address">{{ t('screen.address') }}</label>
-      <el-input id="display-address" v-model="form.address" maxlength="60" :placeholder="t('screen.anywhere')" />
-      <el-checkbox v-model="form.room" class="whole">{{ t('screen.room') }}</el-checkbox>
+      <input
+        id="display-address" v-model="form.address" class="input" maxlength="60" :placeholder="t('screen.anywhere')" autocomplete="off"
+      >
+      <label class="check whole"><input v-model="form.room" type="checkbox">{{ t('screen.room') }}</label>
       <template v-for="f in fields" :key="f.key">
         <label :for="`display-${f.key}`">{{ t(`screen.wall.${f.key}`) }}</label>
-        <el-input-number
-          :id="`display-${f.key}`"
-          v-model="form[f.key]"
-          :min="f.min"
-          :max="f.max"
-          :step="f.step"
-          controls-position="right"
-        />
+        <NumberInput :id="`display-${f.key}`" v-model="form[f.key]" :min="f.min" :max="f.max" :step="f.step" />
       </template>
       <p class="whole soft">{{ font ? t('screen.font', { n: font }) : t('screen.fontUsual') }}</p>
       <p v-if="problem" class="whole error" role="alert">{{ problem }}</p>
@@ -82,6 +79,5 @@ const save = () =>
 
 <style scoped>
 .fields { display: grid; grid-template-columns: auto minmax(0, 1fr); gap: 10px 16px; align-items: center; }
-.fields .el-input-number { width: 100%; }
 .whole { grid-column: 1 / -1; }
 </style>

@@ -4,6 +4,8 @@
 // Whoever runs the desk switches walls; the rest is the administrator's.
 import { computed, ref } from 'vue'
 import FilePick from '../../forms/FilePick.vue'
+import ChoiceSelect from '../../kit/ChoiceSelect.vue'
+import ConfirmButton from '../../kit/ConfirmButton.vue'
 import DataTable from '../../kit/DataTable.vue'
 import EmptyState from '../../kit/EmptyState.vue'
 import LoadState from '../../kit/LoadState.vue'
@@ -101,6 +103,8 @@ const columns = computed<Column<Display>[]>(() => [
   { id: 'audio', title: t('admin.audio') },
   ...(mayBuild ? [{ id: 'do', title: t('admin.do'), actions: true }] : []),
 ])
+const layouts = computed(() =>
+  (data.value?.layouts.layouts ?? []).map((l) => ({ value: l.id, text: t(`screen.layout.${l.id}` as 'screen.layout.normal') })))
 </script>
 
 <template>
@@ -111,9 +115,15 @@ const columns = computed<Column<Display>[]>(() => [
       <LoadState v-if="!data" :problem="problem" :trace="trace" @retry="load" />
       <template v-else>
         <form v-if="mayBuild" class="row add" @submit.prevent="add">
-          <el-input v-model="name" maxlength="60" class="name" :placeholder="t('admin.displayName')" :aria-label="t('admin.displayName')" />
-          <el-input v-model="code" maxlength="12" class="code" :placeholder="t('screen.code')" :aria-label="t('screen.code')" />
-          <el-checkbox v-model="room">{{ t('screen.room') }}</el-checkbox>
+          <input
+            v-model="name" class="input name" maxlength="60" :placeholder="t('admin.displayName')" :aria-label="t('admin.displayName')"
+            autocomplete="off"
+          >
+          <input
+            v-model="code" class="input code" maxlength="12" :placeholder="t('screen.code')" :aria-label="t('screen.code')"
+            autocomplete="off"
+          >
+          <label class="check"><input v-model="room" type="checkbox">{{ t('screen.room') }}</label>
           <button type="submit" class="btn main" :disabled="!name.trim() || busy">{{ t('admin.create') }}</button>
         </form>
         <p v-if="fresh?.url" class="note" role="status">
@@ -130,19 +140,10 @@ const columns = computed<Column<Display>[]>(() => [
             </p>
           </template>
           <template #shows="{ row }">
-            <el-select
-              :model-value="row.layout"
-              :disabled="busy"
-              :aria-label="t('screen.shows')"
-              @change="(l: string) => show(row, l)"
-            >
-              <el-option
-                v-for="l in data!.layouts.layouts"
-                :key="l.id"
-                :value="l.id"
-                :label="t(`screen.layout.${l.id}` as 'screen.layout.normal')"
-              />
-            </el-select>
+            <ChoiceSelect
+              :model-value="row.layout" class="layout" required :choices="layouts" :disabled="busy" :label="t('screen.shows')"
+              @update:model-value="show(row, $event as string)"
+            />
           </template>
           <template #audio="{ row }">
             <p :class="{ amber: row.wall?.audio === 'blocked' }">
@@ -163,9 +164,7 @@ const columns = computed<Column<Display>[]>(() => [
           </template>
           <template #do="{ row }">
             <button type="button" class="btn small" @click="building = row">{{ t('screen.build') }}</button>
-            <el-popconfirm :title="t('admin.displayAsk')" width="240" @confirm="remove(row)">
-              <template #reference><button type="button" class="btn small danger">{{ t('form.remove') }}</button></template>
-            </el-popconfirm>
+            <ConfirmButton class="small danger" :text="t('form.remove')" :question="t('admin.displayAsk')" @confirm="remove(row)" />
           </template>
         </DataTable>
       </template>
@@ -216,7 +215,7 @@ const columns = computed<Column<Display>[]>(() => [
 .stack { display: grid; grid-template-columns: minmax(0, 1fr); gap: var(--gap); }
 .add { margin-bottom: 12px; }
 .name, .code { width: 240px; }
-td .el-select { min-width: 130px; }
+.layout { min-width: 130px; }
 td .btn + .btn { margin-left: 6px; }
 .url { user-select: all; }
 .map { display: grid; gap: 8px; }

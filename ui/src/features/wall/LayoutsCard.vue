@@ -3,6 +3,8 @@
 // document can be taken to another box. Rules are the server's.
 import { computed, ref, watch } from 'vue'
 import FilePick from '../../forms/FilePick.vue'
+import ChoiceSelect from '../../kit/ChoiceSelect.vue'
+import NumberInput from '../../kit/NumberInput.vue'
 import TabBar from '../../kit/TabBar.vue'
 import { api } from '../../shared/api'
 import { same, useBasis } from '../../shared/basis'
@@ -45,6 +47,7 @@ const chosen = ref(layout.value.pages[0])
 const page = computed(() => (layout.value.pages.includes(chosen.value) ? chosen.value : layout.value.pages[0]))
 const titleOf = (p: { id: string }) => pages.value.find((o) => o.id === p.id)?.title ?? p.id
 const nameOf = (panel: string) => t(`screen.panel.${panel}` as Key)
+const addable = computed(() => panels.filter((n) => !page.value.panels.includes(n)).map((n) => ({ value: n, text: nameOf(n) })))
 function add() {
   chosen.value = { id: 'overview', panels: ['map', 'figures'] }
   layout.value.pages.push(chosen.value)
@@ -85,14 +88,7 @@ const file = computed(() => `data:application/json;charset=utf-8,${encodeURIComp
       />
       <label class="row">
         {{ t('screen.seconds') }}
-        <el-input-number
-          v-model="layout.seconds"
-          :min="10"
-          :max="3600"
-          :step="5"
-          controls-position="right"
-          :aria-label="t('screen.seconds')"
-        />
+        <NumberInput v-model="layout.seconds" class="seconds" :min="10" :max="3600" :step="5" :aria-label="t('screen.seconds')" />
       </label>
     </div>
     <div class="row">
@@ -100,16 +96,14 @@ const file = computed(() => `data:application/json;charset=utf-8,${encodeURIComp
       <button type="button" class="btn" :disabled="layout.pages.length > 11" @click="add">＋ {{ t('screen.add') }}</button>
     </div>
     <div class="row">
-      <el-select v-model="page.id" class="pick" :aria-label="t('screen.onePage')">
-        <el-option v-for="o in pages" :key="o.id" :value="o.id" :label="o.title" />
-      </el-select>
+      <select v-model="page.id" class="input pick" :aria-label="t('screen.onePage')">
+        <option v-for="o in pages" :key="o.id" :value="o.id">{{ o.title }}</option>
+      </select>
       <DragList v-model="page.panels" :label="t('screen.panels')" :name="nameOf" />
-      <el-select
-        class="pick" :disabled="page.panels.length > 7" :placeholder="t('screen.addPanel')" :aria-label="t('screen.addPanel')"
-        @change="(n: string) => page.panels.push(n)"
-      >
-        <el-option v-for="n in panels.filter((x) => !page.panels.includes(x))" :key="n" :value="n" :label="nameOf(n)" />
-      </el-select>
+      <ChoiceSelect
+        model-value="" class="pick" required :choices="addable" :disabled="page.panels.length > 7" :placeholder="t('screen.addPanel')"
+        :label="t('screen.addPanel')" @update:model-value="page.panels.push($event as string)"
+      />
     </div>
     <WallPreview :layout="at" :page="page" />
     <p v-if="problem" class="error" role="alert">{{ problem }}</p>
@@ -126,5 +120,6 @@ const file = computed(() => `data:application/json;charset=utf-8,${encodeURIComp
 
 <style scoped>
 .layouts { display: grid; grid-template-columns: minmax(0, 1fr); gap: 10px; }
+.seconds { width: 100px; }
 .pick { width: 150px; }
 </style>

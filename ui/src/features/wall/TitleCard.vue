@@ -2,6 +2,7 @@
 // What walls say of the centre: a welcome line for visitors, its name, and an emblem, which an administrator uploads.
 import { computed, ref } from 'vue'
 import FilePick from '../../forms/FilePick.vue'
+import ClearableInput from '../../kit/ClearableInput.vue'
 import { api } from '../../shared/api'
 import { same, useBasis } from '../../shared/basis'
 import { useTask } from '../../shared/resource'
@@ -36,9 +37,12 @@ const remove = () => run(async () => {
     <form class="row" @submit.prevent="save">
       <label class="row">
         {{ t('title.welcome') }}
-        <el-input v-model="form.welcome" maxlength="40" clearable class="welcome" :placeholder="t('title.welcomeHint')" />
+        <ClearableInput v-model="form.welcome" maxlength="40" class="welcome" :placeholder="t('title.welcomeHint')" />
       </label>
-      <label class="row">{{ t('title.name') }}<el-input v-model="form.name" maxlength="24" class="centre" :placeholder="usual" /></label>
+      <label class="row">
+        {{ t('title.name') }}
+        <input v-model="form.name" class="input centre" maxlength="24" :placeholder="usual" autocomplete="off">
+      </label>
       <button type="submit" class="btn" :disabled="!changed || busy">{{ t('title.save') }}</button>
     </form>
     <p v-if="mayBuild" class="row">

@@ -2,6 +2,7 @@
 // A signed upgrade file: staged here, and installed on this box or on all of the county's.
 import { computed, onBeforeUnmount, onMounted, ref } from 'vue'
 import FilePick from '../../../forms/FilePick.vue'
+import ConfirmButton from '../../../kit/ConfirmButton.vue'
 import LoadState from '../../../kit/LoadState.vue'
 import { api } from '../../../shared/api'
 import { dateTime } from '../../../shared/i18n'
@@ -65,9 +66,10 @@ const look = computed(() => {
         <p class="row">
           <FilePick :text="t('upgrade.choose')" accept=".upgrade" :disabled="busy || data.busy" @pick="stage" />
           <span v-if="sending" class="soft">{{ t('upgrade.sending') }}</span>
-          <el-popconfirm v-if="data.install && !governs" :title="t('upgrade.sure')" width="280" @confirm="act(() => api.post('/upgrade'))">
-            <template #reference><button type="button" class="btn main" :disabled="busy">{{ t('upgrade.install') }}</button></template>
-          </el-popconfirm>
+          <ConfirmButton
+            v-if="data.install && !governs" class="main" :disabled="busy" :text="t('upgrade.install')" :question="t('upgrade.sure')"
+            @confirm="act(() => api.post('/upgrade'))"
+          />
         </p>
         <p v-if="refused" class="error" role="alert">{{ refused }}</p>
         <UpgradePlan

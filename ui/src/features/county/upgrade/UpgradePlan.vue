@@ -1,6 +1,7 @@
 <script setup lang="ts">
 // Which of the county's boxes is upgraded first, when the others follow, and how far each is.
 import { computed, ref } from 'vue'
+import ChoiceSelect from '../../../kit/ChoiceSelect.vue'
 import DataTable from '../../../kit/DataTable.vue'
 import type { Column } from '../../../kit/table'
 import type { components } from '../../../shared/schema'
@@ -32,19 +33,18 @@ const columns = computed<Column<Box>[]>(() => [
   { id: 'message', title: t('upgrade.message'), text: (box) => box.message },
 ])
 const originOf = (box: Box) => box.origin
+const boxes = computed(() => props.upgrade.boxes.map((box) => ({ value: box.origin, text: box.name })))
 </script>
 
 <template>
   <form v-if="!upgrade.plan || !finished" class="row plan" @submit.prevent="start">
     <label for="upgrade-first">{{ t('upgrade.first') }}</label>
-    <el-select id="upgrade-first" v-model="first" class="choice" filterable>
-      <el-option v-for="box in upgrade.boxes" :key="box.origin" :value="box.origin" :label="box.name" />
-    </el-select>
+    <ChoiceSelect id="upgrade-first" v-model="first" class="choice" complete required :choices="boxes" />
     <label for="upgrade-hour">{{ t('upgrade.others') }}</label>
-    <el-select id="upgrade-hour" v-model="hour" class="choice">
-      <el-option :value="atOnce" :label="t('upgrade.atOnce')" />
-      <el-option v-for="n in 24" :key="n" :value="n - 1" :label="t('upgrade.atHour', { hour: n - 1 })" />
-    </el-select>
+    <select id="upgrade-hour" v-model="hour" class="input choice">
+      <option :value="atOnce">{{ t('upgrade.atOnce') }}</option>
+      <option v-for="n in 24" :key="n" :value="n - 1">{{ t('upgrade.atHour', { hour: n - 1 }) }}</option>
+    </select>
     <button type="submit" class="btn" :class="{ main: !upgrade.plan }" :disabled="busy || !first">
       {{ t(upgrade.plan ? 'upgrade.again' : 'upgrade.start') }}
     </button>

@@ -2,20 +2,37 @@
 // One or several of many, found by characters, pinyin or initials. Enter
 // takes the first that fits. In a form (`counts`) letters that were typed and
 // left count as what they mean. The library stays still while an input method composes.
+import { ElOption, ElSelect } from 'element-plus'
+import 'element-plus/es/components/select/style/css'
 import { computed, ref } from 'vue'
 import { meant } from '../shared/field'
 import { t } from '../shared/i18n'
 import { matches, type Choice } from '../shared/choices'
+import { useElement } from './element'
 
 type Chosen = string | string[] | undefined
-const props = defineProps<{ choices: Choice[]; id?: string; multiple?: boolean; counts?: boolean; label?: string; placeholder?: string }>()
+const props = defineProps<{
+  choices: Choice[]
+  id?: string
+  multiple?: boolean
+  counts?: boolean
+  label?: string
+  placeholder?: string
+  /** There is no button that clears the choice. */
+  required?: boolean
+  /** The open list holds every choice, not only the first sixty. */
+  complete?: boolean
+  /** How many of several choices are named in the field. The rest are counted. */
+  named?: number
+}>()
+const { popupParent } = useElement()
 const model = defineModel<Chosen>({ required: true })
 const typed = ref('')
 const open = ref(false)
 /** before is what was chosen when somebody began to type. */
 const before = ref<Chosen>()
 // A form has many lists: a closed one holds what Enter may take, no more.
-const most = computed(() => (open.value ? 60 : 8))
+const most = computed(() => (!open.value ? 8 : props.complete ? Infinity : 60))
 
 function type(letters: string) {
   if (!letters && !typed.value) return
@@ -56,7 +73,7 @@ const shown = computed(() => {
 </script>
 
 <template>
-  <el-select
+  <ElSelect
     :id="id"
     v-model="value"
     :multiple="multiple"
@@ -64,17 +81,20 @@ const shown = computed(() => {
     :placeholder="placeholder ?? t('picker.hint')"
     :filter-method="type"
     :no-match-text="t('picker.none')"
+    :clearable="!required"
+    :collapse-tags="!!named"
+    :max-collapse-tags="named"
+    :append-to="popupParent"
     filterable
-    clearable
     default-first-option
     @visible-change="turn"
     @keydown.esc.capture="escape"
   >
-    <el-option v-for="c in shown" :key="c.value" :value="c.value" :label="c.text">
+    <ElOption v-for="c in shown" :key="c.value" :value="c.value" :label="c.text">
       <span>{{ c.text }}</span>
       <small v-if="c.hint && c.hint !== c.value" class="hint">{{ c.hint }}</small>
-    </el-option>
-  </el-select>
+    </ElOption>
+  </ElSelect>
 </template>
 
 <style scoped>
