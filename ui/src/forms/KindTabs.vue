@@ -4,7 +4,7 @@ import { computed } from 'vue'
 import MenuButton from '../kit/MenuButton.vue'
 import TabBar from '../kit/TabBar.vue'
 import { say } from '../shared/i18n'
-import { everyday } from '../shared/intake'
+import { everyday } from '../shared/intake/kinds'
 import type { Kind } from '../shared/types'
 import { t } from './words'
 

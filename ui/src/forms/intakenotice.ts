@@ -1,6 +1,6 @@
 // What the form of a new matter says when it has ended.
 import type { Schemas } from '../shared/behind'
-import type { Ending } from '../shared/intake'
+import type { Ending } from '../shared/intake/saving'
 import type { RecordView, Registered } from '../shared/types'
 import { announce, announceStep } from './notice'
 import { t } from './words'

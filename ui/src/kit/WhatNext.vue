@@ -2,7 +2,7 @@
 // What to do next on a page that is empty because the box is new: with a link for whoever may do it, and else who does.
 import { computed } from 'vue'
 import { t } from '../shared/i18n'
-import { creatable } from '../shared/intake'
+import { creatable } from '../shared/intake/kinds'
 import { useReference } from '../shared/stores/reference'
 import { useSession } from '../shared/stores/session'
 

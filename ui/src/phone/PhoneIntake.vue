@@ -12,7 +12,8 @@ import { again, deliver, items, own } from '../shared/offline/post'
 import { newKey } from '../shared/api'
 import { say } from '../shared/i18n'
 import InformNote from '../shared/InformNote.vue'
-import { everyday, useIntake, usualKind } from '../shared/intake'
+import { everyday, usualKind } from '../shared/intake/kinds'
+import { useIntake } from '../shared/intake/useIntake'
 import type { IntakeSlot } from '../shared/slots/intake'
 import { storyOf } from '../shared/story'
 import PhoneField from './PhoneField.vue'
@@ -33,14 +34,15 @@ const intake = useIntake(
   },
   { deliver: async (parcel) => (props.refused ? void again(props.refused, parcel) : deliver(parcel)), waits: () => emit('done') },
 )
-const {
-  kind, kinds, step, values, errors, busy, all, draftKept, accusing, found, placed, shown, dispatches, undispatched,
-} = intake
+const { kinds, kind, step, values, errors, busy, accusing, layout, drafts, suggestions, saving } = intake
+const { placed, shown, showAll } = layout
+const { offered, kept } = drafts
+const { dispatches, undispatched } = saving
 const href = (id: string) => `#r/${id}`
 const others = computed(() => kinds.value.filter((k) => !everyday().includes(k.id)))
 function whyNoUnits() {
   if (accusing.value) return 'accusedUnits'
-  if (intake.seemsToAccuse.value) return 'seemsAccusation'
+  if (suggestions.seemsToAccuse.value) return 'seemsAccusation'
   return lacksChinese(values.value.title) ? 'chineseOnly' : 'noUnits'
 }
 const context = computed(() => ({ intake, href, noUnits: t(whyNoUnits()) }))
@@ -53,14 +55,14 @@ async function sendCry() {
   if (kindID.value !== 'event') {
     const { village, place, accused, restricted } = values.value
     const cry = { content: heldUp.value.slice(0, 2000), village, place, accused, restricted: accusing.value ? 'informer' : restricted }
-    void intake.keepDraft()
-    intake.anew()
+    void drafts.flush()
+    intake.startNew()
     kindID.value = 'event'
     await nextTick()
     for (const [path, value] of Object.entries(cry)) if (value) intake.set(path, value)
   }
   intake.set('urgency', 'emergency')
-  await intake.save()
+  await saving.save()
 }
 
 onMounted(async () => {
@@ -73,8 +75,8 @@ onMounted(async () => {
   const gone = fields.filter(([path, v]) => !asked(path) && typeof v === 'string').map(([, v]) => v) // fields that the kind has no more
   const data = { ...Object.fromEntries(fields.filter(([path]) => asked(path))), kind: body.kind } as Record<string, unknown>
   if (gone.length) data.content = [data.content, ...gone].filter(Boolean).join('\n')
-  await intake.restore({ id: newKey(), form: 'intake', saved_at: 0, data })
-  all.value = true
+  await drafts.restore({ id: newKey(), form: 'intake', saved_at: 0, data })
+  showAll.value = true
 })
 </script>
 
@@ -82,11 +84,11 @@ onMounted(async () => {
   <!-- The newest draft is offered in the heading's own line, so that its arrival moves nothing. -->
   <header class="row title">
     <h1 class="grow">{{ t('nav.new') }}</h1>
-    <button v-if="found.length" type="button" class="btn" @click="intake.restore(found[0])">{{ t('resumeDraft') }}</button>
+    <button v-if="offered.length" type="button" class="btn" @click="drafts.restore(offered[0])">{{ t('resumeDraft') }}</button>
   </header>
   <p v-if="!kind" class="card soft">{{ t('form.noKinds') }}</p>
   <UndispatchedNote v-else-if="undispatched" :intake="intake" :failure="undispatched" :href="href(undispatched.matter.id)" />
-  <form v-else class="card stack" autocomplete="off" novalidate data-form :data-kind="kindID" data-new @submit.prevent="intake.save()">
+  <form v-else class="card stack" autocomplete="off" novalidate data-form :data-kind="kindID" data-new @submit.prevent="saving.save()">
     <div v-if="kinds.length > 1" class="field">
       <label for="p-kind">{{ t('form.kind') }}</label>
       <select id="p-kind" v-model="kindID">
@@ -98,17 +100,17 @@ onMounted(async () => {
     </div>
     <PhoneField
       v-for="f in placed" :key="f.key" :class="{ kept: !shown.includes(f) }" :field="f" :path="f.key" :values="values" :errors="errors"
-      :required="intake.required(f)" :aside="intake.aside(f.key)" @change="intake.set"
+      :required="layout.required(f)" :aside="suggestions.aside(f.key)" @change="intake.set"
     />
     <InformNote :kind="kind" />
-    <label class="row all"><input v-model="all" type="checkbox"> {{ t('form.all') }}</label>
+    <label class="row all"><input v-model="showAll" type="checkbox"> {{ t('form.all') }}</label>
     <FeatureSlot v-if="dispatches && !refused" at="units" :slots="slots" :context="context" />
     <button type="submit" class="btn main save" :disabled="busy">{{ dispatches ? say(step?.title) : t('form.send') }}</button>
     <CryButton v-if="heldUp" :disabled="busy" @click="sendCry" />
     <IntakeNotes :intake="intake" :href="href" />
     <FeatureSlot at="related" :slots="slots" :context="context" />
     <button type="button" class="btn" @click="emit('cancel')">{{ t('common.cancel') }}</button>
-    <p class="soft" aria-live="polite">{{ draftKept ? t('form.saved') : '' }}</p>
+    <p class="soft" aria-live="polite">{{ kept ? t('form.saved') : '' }}</p>
   </form>
 </template>
 

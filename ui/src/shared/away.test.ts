@@ -7,7 +7,8 @@ import BellBar from '../console/frame/BellBar.vue'
 import { api, ApiError, sentence } from './api'
 import { useApp } from './app'
 import { drafts, useKept } from './drafts'
-import { creatable, useIntake, usualKind } from './intake'
+import { creatable, usualKind } from './intake/kinds'
+import { useIntake } from './intake/useIntake'
 import { connected, follow, heard, lost, now, setServerTime } from './live'
 import { ahead } from './offline/ahead'
 import { pinia } from './pinia'
@@ -211,10 +212,11 @@ describe('a new matter', () => {
     const { out, saved } = take()
     out.set('title', '路灯不亮')
     b.deaf = true
-    await out.save()
-    expect([out.problem.value.includes('都还在'), out.values.value.title, saved.mock.calls.length]).toEqual([true, '路灯不亮', 0])
+    await out.saving.save()
+    expect(out.saving.problem.value).toContain('都还在')
+    expect([out.values.value.title, saved.mock.calls.length]).toEqual(['路灯不亮', 0])
     b.deaf = false
-    await out.save()
+    await out.saving.save()
     expect([b.made.size, saved.mock.calls[0][0].id]).toEqual([1, 'r0'])
   })
   it('that was changed after such a save is not made twice, and says where it stands', async () => {
@@ -222,11 +224,12 @@ describe('a new matter', () => {
     const { out, saved } = take()
     out.set('title', '路灯不亮')
     b.deaf = true
-    await out.save()
+    await out.saving.save()
     b.deaf = false
     out.set('title', '路灯不亮，两盏')
-    await out.save()
-    expect([b.made.size, out.standing.value?.title, saved.mock.calls.length, out.values.value.title]).toEqual([1, '路灯不亮', 0, '路灯不亮，两盏'])
+    await out.saving.save()
+    expect([b.made.size, out.saving.standing.value?.title, saved.mock.calls.length, out.values.value.title])
+      .toEqual([1, '路灯不亮', 0, '路灯不亮，两盏'])
   })
   it('is not held up by hints that a slow box has not answered', async () => {
     vi.useFakeTimers()
@@ -244,7 +247,7 @@ describe('a new matter', () => {
       await vi.advanceTimersByTimeAsync(1000)
       expect(open).toBe(1)
     }
-    await out.save()
+    await out.saving.save()
     expect([open, b.made.size]).toEqual([0, 1])
   })
   it('that tells of danger goes out as an emergency, also before the hints have come, unless the desk chose otherwise', async () => {
@@ -262,31 +265,31 @@ describe('a new matter', () => {
 
     const hurried = take().out
     hurried.set('content', '后街着火了')
-    await hurried.save()
+    await hurried.saving.save()
     expect(last()).toMatchObject({ title: '后街着火了', type: '99', urgency: 'emergency' })
 
     const { out } = take()
     const write = async (path: string, value: string) => {
       out.set(path, value)
       await vi.advanceTimersByTimeAsync(1000)
-      return [out.values.value.urgency, out.presumed.value]
+      return [out.values.value.urgency, out.suggestions.presumed.value]
     }
     expect(await write('title', '后街着火')).toEqual(['emergency', true])
     expect(await write('title', '后街路灯')).toEqual(['normal', false])
     await write('title', '去年着火的房子')
     expect(await write('urgency', 'normal')).toEqual(['normal', false])
     out.set('title', '去年着火的房子要修')
-    await out.save()
+    await out.saving.save()
     expect(last().urgency).toBe('normal')
   })
   it('keeps what was typed meanwhile when an earlier draft is taken up', async () => {
     box()
     const { out } = take()
     out.set('title', '新来的电话')
-    await out.restore({ id: 'earlier', form: 'intake', saved_at: 1, data: { kind: 'event', title: '昨天的草稿' } })
-    expect([out.values.value.title, out.found.value.map((d) => d.data.title)]).toEqual(['昨天的草稿', ['新来的电话']])
-    await out.restore(out.found.value[0])
-    expect([out.values.value.title, out.found.value]).toEqual(['新来的电话', []])
+    await out.drafts.restore({ id: 'earlier', form: 'intake', saved_at: 1, data: { kind: 'event', title: '昨天的草稿' } })
+    expect([out.values.value.title, out.drafts.offered.value.map((d) => d.data.title)]).toEqual(['昨天的草稿', ['新来的电话']])
+    await out.drafts.restore(out.drafts.offered.value[0])
+    expect([out.values.value.title, out.drafts.offered.value]).toEqual(['新来的电话', []])
   })
   it('fills in type, village and telephone, follows the text, and leaves alone what a person chose or cleared', () => {
     box()
@@ -296,8 +299,10 @@ describe('a new matter', () => {
     const parent = useSession().session?.box.organisation
     useReference().organisations = ['乐山村', '枫源村'].map((name) => ({ code: name, name, parent, level: 'village', record: '' }))
     const { out } = take()
-    const propose = (value?: string) => out.advise({ units: [], type: value ? { path: 'type', value, text: '' } : undefined })
-    const form = () => ['type', 'village', 'reporter_phone'].map((path) => `${out.values.value[path] ?? ''}${out.aside(path) ? '?' : ''}`)
+    const propose = (value?: string) =>
+      out.suggestions.advise({ units: [], type: value ? { path: 'type', value, text: '' } : undefined })
+    const form = () => ['type', 'village', 'reporter_phone']
+      .map((path) => `${out.values.value[path] ?? ''}${out.suggestions.aside(path) ? '?' : ''}`)
     out.set('title', '乐山村路灯不亮13905850777')
     propose('01')
     expect(form()).toEqual(['01?', '乐山村?', '13905850777?'])
@@ -319,7 +324,7 @@ describe('a new matter', () => {
     k.steps[0].gate = 'graded'
     useReference().catalogue = { ...useReference().catalogue!, kinds: [k] }
     const { out } = take()
-    const form = () => out.shown.value.map((f) => f.key + (out.required(f) ? '*' : ''))
+    const form = () => out.layout.shown.value.map((f) => f.key + (out.layout.required(f) ? '*' : ''))
     out.set('type', '01')
     await flushPromises()
     expect([form(), out.values.value.scale]).toEqual([['title', 'type', 'content'], undefined])

@@ -19,7 +19,8 @@ import { api, sentence } from '../../shared/api'
 import { ownFirst } from '../../shared/field'
 import { say } from '../../shared/i18n'
 import InformNote from '../../shared/InformNote.vue'
-import { useIntake, usualKind } from '../../shared/intake'
+import { usualKind } from '../../shared/intake/kinds'
+import { useIntake } from '../../shared/intake/useIntake'
 import { lacksChinese } from '../../shared/language'
 import { afterPaint } from '../../shared/paint'
 import type { IntakeSlot } from '../../shared/slots/intake'
@@ -49,13 +50,15 @@ const intake = useIntake(kindID, begin, async (r, how, added) => {
   announceIntake(r, how, added)
   void router.push(`/r/${r.id}`)
 })
-const { kinds, kind, step, values, errors, busy, all, draftKept, accusing, placed, shown, dispatches, undispatched } = intake
+const { kinds, kind, step, values, errors, busy, accusing, layout, drafts, suggestions, saving } = intake
+const { placed, shown, showAll } = layout
+const { dispatches, undispatched } = saving
 const href = (id: string) => `/app/r/${id}`
 const whyNoUnits = (subject: unknown) => (lacksChinese(subject) ? 'chineseOnly' : subject ? 'noneProposed' : 'noUnits')
 const context = computed(() => ({
   intake,
   href,
-  noUnits: t(accusing.value ? 'accusedUnits' : intake.seemsToAccuse.value ? 'seemsAccusation' : whyNoUnits(values.value.title)),
+  noUnits: t(accusing.value ? 'accusedUnits' : suggestions.seemsToAccuse.value ? 'seemsAccusation' : whyNoUnits(values.value.title)),
 }))
 
 /** A unit that was chosen from the whole list. */
@@ -63,9 +66,9 @@ const other = ref<string>()
 const to = computed(() => (dispatches.value && !accusing.value && other.value) || undefined)
 const units = computed(() => ownFirst(reference.orgChoices(), reference.organisations, useSession().session?.box.organisation, 'to'))
 const saveText = computed(() => (to.value ? t('registerTo', { unit: reference.orgName(to.value) }) : say(step.value?.title)))
-const save = () => intake.save(to.value)
-useSubmitKey(save, intake.keepDraft)
-useAcceptKey(intake.accept)
+const save = () => saving.save(to.value)
+useSubmitKey(save, drafts.flush)
+useAcceptKey(intake.acceptProtection)
 
 // The first fields are drawn at once and can be typed into; the others follow
 // picture by picture, since all of them take a slow PC a second in which it
@@ -103,7 +106,7 @@ onMounted(async () => {
   <div id="intake" class="fill" data-form :data-kind="kindID" data-new>
     <div class="fill-main">
       <PageHead :title="t('nav.new')" about="call" class="title">
-        <span class="soft small" aria-live="polite">{{ draftKept && !undispatched ? t('form.saved') : '' }}</span>
+        <span class="soft small" aria-live="polite">{{ drafts.kept.value && !undispatched ? t('form.saved') : '' }}</span>
       </PageHead>
       <UndispatchedNote v-if="undispatched" :intake="intake" :failure="undispatched" :href="href(undispatched.matter.id)" />
       <KindTabs v-else-if="kinds.length > 1" :kinds="kinds" :model-value="kindID" @update:model-value="begin" />
@@ -113,8 +116,8 @@ onMounted(async () => {
           <form class="fields" @submit.prevent>
             <FieldInput
               v-for="f in placed.slice(0, drawn)" :key="f.key" :class="{ double: double(f), kept: !shown.includes(f) }"
-              :field="f" :path="f.key" :values="values" :errors="errors" :required="intake.required(f)"
-              :aside="intake.aside(f.key)" @change="intake.set"
+              :field="f" :path="f.key" :values="values" :errors="errors" :required="layout.required(f)"
+              :aside="suggestions.aside(f.key)" @change="intake.set"
             />
           </form>
         </div>
@@ -130,7 +133,7 @@ onMounted(async () => {
             </button>
             <p class="row">
               <button type="button" class="btn link" @click="router.back()">{{ t('common.cancel') }}</button>
-              <label><input v-model="all" type="checkbox"> {{ t('form.all') }}</label>
+              <label><input v-model="showAll" type="checkbox"> {{ t('form.all') }}</label>
             </p>
           </div>
         </footer>
@@ -143,7 +146,7 @@ onMounted(async () => {
         </p>
         <div class="questions" data-questions />
         <IntakeNotes :intake="intake" :href="href"><FeatureSlot at="notes" :slots="slots" :context="context" /></IntakeNotes>
-        <p v-if="!intake.duplicates.value.length" class="soft">{{ t(values.title ? 'form.noDuplicates' : 'hintsCome') }}</p>
+        <p v-if="!suggestions.hints.value.duplicates.length" class="soft">{{ t(values.title ? 'form.noDuplicates' : 'hintsCome') }}</p>
         <InformNote v-if="drawn === Infinity" :kind="kind" />
         <FeatureSlot at="related" :slots="slots" :context="context" />
       </template>

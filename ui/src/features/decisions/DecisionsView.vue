@@ -32,7 +32,7 @@ function decided() {
 }
 const filters = computed(() => [
   { value: '', text: `${t('decide.all')} ${count('')}` },
-  ...causes.value.map((c) => ({ value: c, text: `${t(`cause.${c}` as Key)} ${count(c)}` })),
+  ...causes.map((c) => ({ value: c, text: `${t(`cause.${c}` as Key)} ${count(c)}` })),
 ])
 </script>
 

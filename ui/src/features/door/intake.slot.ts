@@ -1,5 +1,5 @@
 import { defineComponent, watch, type PropType } from 'vue'
-import type { Intake } from '../../shared/intake'
+import type { Intake } from '../../shared/intake/useIntake'
 import type { IntakeSlot } from '../../shared/slots/intake'
 import { caller } from './caller'
 

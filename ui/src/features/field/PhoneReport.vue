@@ -1,7 +1,7 @@
 <script setup lang="ts">
 // A report in three taps: the camera, what it is, send. Place and village come by themselves.
 import { computed, onMounted, ref, shallowRef, watch } from 'vue'
-import { createStep } from '../../shared/intake'
+import { createStep } from '../../shared/intake/kinds'
 import { lazy } from '../../shared/pending'
 import { useTask } from '../../shared/resource'
 import { useReference } from '../../shared/stores/reference'

@@ -3,12 +3,14 @@
 import { computed, onBeforeUnmount, watch } from 'vue'
 import { useNumberKeys } from '../../forms/submitkey'
 import { api } from '../../shared/api'
-import type { Intake } from '../../shared/intake'
+import type { Intake } from '../../shared/intake/useIntake'
 import { Delay } from '../../shared/pending'
 import { LearnedCard } from './parts'
 
 const props = defineProps<{ intake: Intake; href: (id: string) => string }>()
-const { kind, values, accusing, advice, advise, dispatches, set } = props.intake
+const { kind, values, accusing, set } = props.intake
+const { advice, advise } = props.intake.suggestions
+const { dispatches } = props.intake.saving
 // Names and numbers of people decide nothing, so typing them asks nothing.
 const request = computed(() => {
   const deciding = (kind.value?.fields ?? []).filter((f) => f.sensitivity !== 'identity' && typeof values.value[f.key] === 'string')

@@ -57,7 +57,7 @@ watch(data, async (r) => {
     ...(kept?.data as Record<string, string>),
   }
 })
-function write(field: string, text = '') {
+function setText(field: string, text = '') {
   texts.value[field] = text
   touched.value = true
   keeper?.save(texts.value)
@@ -171,7 +171,7 @@ const zero = computed(() => left.value.filter((c) => data.value!.places.total.fi
         <template v-if="s.field">
           <GrowingText
             v-if="data.may_write" :model-value="texts[s.field]" :aria-label="s.title" :placeholder="t('write')" maxlength="4000"
-            @update:model-value="write(s.field, $event)"
+            @update:model-value="setText(s.field, $event)"
           />
           <p v-else-if="s.text" class="wrap">{{ s.text }}</p>
           <p v-else-if="!s.lines.length" class="soft">—</p>

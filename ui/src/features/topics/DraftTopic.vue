@@ -2,12 +2,13 @@
 // The topic of an event that is being written. Only a choice is sent, so a topic that nobody chose goes on following the words.
 import { computed } from 'vue'
 import ChoiceSelect from '../../kit/ChoiceSelect.vue'
-import type { Intake } from '../../shared/intake'
+import type { Intake } from '../../shared/intake/useIntake'
 import { useReference } from '../../shared/stores/reference'
 import { t } from './words'
 
 const props = defineProps<{ intake: Intake }>()
-const { kind, values, advice, set } = props.intake
+const { kind, values, set } = props.intake
+const { advice } = props.intake.suggestions
 /** Missing under older rules, where the topic is only shown. */
 const field = computed(() => kind.value?.fields.find((f) => f.key === 'topic'))
 const choices = computed(() => (field.value ? useReference().choices(field.value) : []))

@@ -1,7 +1,8 @@
 <script setup lang="ts">
 // Replaces the form when the matter is saved but its dispatch failed: says what did and did not happen, and what can be done.
 import { computed, onMounted, ref } from 'vue'
-import type { Intake, Undispatched } from '../../shared/intake'
+import type { Undispatched } from '../../shared/intake/saving'
+import type { Intake } from '../../shared/intake/useIntake'
 import { useReference } from '../../shared/stores/reference'
 import { t } from './words'
 
@@ -19,11 +20,11 @@ onMounted(() => heading.value?.focus())
     <p>{{ failure.why }}</p>
     <p>{{ t('phoneUnit') }} <b v-if="unit?.phone" class="num">{{ unit.name }} {{ unit.phone }}</b></p>
     <p class="row">
-      <button v-if="!failure.refused" type="button" class="btn main" :aria-busy="intake.busy.value" @click="intake.sendAgain">
+      <button v-if="!failure.refused" type="button" class="btn main" :aria-busy="intake.busy.value" @click="intake.saving.dispatchAgain">
         {{ t('sendAgain') }}
       </button>
       <a class="btn" :class="{ main: failure.refused }" :href="href">{{ t('openMatter') }}</a>
-      <button type="button" class="btn" @click="intake.anew">{{ t('nextMatter') }}</button>
+      <button type="button" class="btn" @click="intake.startNew">{{ t('nextMatter') }}</button>
     </p>
   </section>
 </template>

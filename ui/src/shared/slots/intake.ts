@@ -1,6 +1,6 @@
 // What features add to the form of a new matter: `features/*/intake.slot.ts` on the console, `phoneintake.slot.ts` on the phone.
 import type { Slot } from '../../kit/slots'
-import type { Intake } from '../intake'
+import type { Intake } from '../intake/useIntake'
 
 export interface IntakeContext {
   intake: Intake
