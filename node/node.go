@@ -61,6 +61,8 @@ type Options struct {
 	Programs string
 	// Gateways are the TLS gateways in front of the box. It believes their X-Forwarded-For.
 	Gateways []netip.Addr
+	// MetricsFrom are the networks that may read /metrics, besides loopback. Through a gateway, both it and its client must be in them.
+	MetricsFrom []netip.Prefix
 }
 
 // TLS is how a node serves its LAN.
@@ -145,6 +147,8 @@ func New(o Options) (*Node, error) {
 		Demo:     o.Demo,
 		Secure:   o.TLS != nil,
 		Gateways: o.Gateways,
+
+		MetricsFrom: o.MetricsFrom,
 	}
 	if o.TLS != nil {
 		web.Root = o.TLS.Root

@@ -13,6 +13,7 @@ import (
 	"path/filepath"
 	"runtime"
 	"runtime/debug"
+	"strings"
 
 	"github.com/spf13/cobra"
 
@@ -70,6 +71,7 @@ func serveCommand() *cobra.Command {
 	var own bool
 	var hosts []string
 	var gateways []net.IP
+	var monitors networks
 	c := &cobra.Command{Use: "serve", Short: "运行 / run the box", Args: cobra.NoArgs, RunE: func(c *cobra.Command, _ []string) error {
 		if err := ownDirectory(dir); err != nil {
 			return err
@@ -90,18 +92,14 @@ func serveCommand() *cobra.Command {
 			}
 			go beside.child(c.Context(), log)
 		}
-		return keep(
-			c.Context(),
-			log,
-			node.Options{Dir: dir, Log: log, TLS: secure, Mirror: mirror, Programs: programsDir, Gateways: addresses(gateways)},
-			listen,
-			func(n *node.Node, at net.Addr) {
-				greet(c.OutOrStdout(), n, secure, at)
-				if window != "" {
-					go beside.connect(c.Context(), log, n)
-				}
-			},
-		)
+		o := node.Options{Dir: dir, Log: log, TLS: secure, Mirror: mirror, Programs: programsDir, Gateways: addresses(gateways),
+			MetricsFrom: monitors}
+		return keep(c.Context(), log, o, listen, func(n *node.Node, at net.Addr) {
+			greet(c.OutOrStdout(), n, secure, at)
+			if window != "" {
+				go beside.connect(c.Context(), log, n)
+			}
+		})
 	}}
 	c.RunE = acrossRestore(&dir, c.RunE)
 	dataFlag(c, &dir)
@@ -120,9 +118,32 @@ func serveCommand() *cobra.Command {
 			"empty directory on a second disk that takes the journal too; remembered; \"off\" goes on with one disk")
 	c.Flags().IPSliceVar(&gateways, "tls-gateway", nil, "本机前面 TLS 网关的 IP 地址，只采信它的 X-Forwarded-For / "+
 		"IP address of a TLS gateway in front of the box; only its X-Forwarded-For is believed")
+	c.Flags().Var(&monitors, "metrics-from", "除本机外还可以读 /metrics 的地址或网段，如 10.0.0.7,10.1.0.0/24 / "+
+		"addresses or networks that may read /metrics besides loopback, such as 10.0.0.7,10.1.0.0/24")
 	c.MarkFlagsRequiredTogether("cert", "key")
 	c.MarkFlagsMutuallyExclusive("tls", "cert")
 	return c
+}
+
+// networks is a flag that takes CIDR prefixes and single addresses, separated by commas.
+type networks []netip.Prefix
+
+func (*networks) Type() string     { return "CIDR" }
+func (n *networks) String() string { return strings.Trim(fmt.Sprint(*n), "[]") }
+
+func (n *networks) Set(list string) error {
+	for word := range strings.SplitSeq(list, ",") {
+		word = strings.TrimSpace(word)
+		if a, err := netip.ParseAddr(word); err == nil {
+			word = fmt.Sprintf("%s/%d", a.Unmap(), a.Unmap().BitLen())
+		}
+		p, err := netip.ParsePrefix(word)
+		if err != nil {
+			return err
+		}
+		*n = append(*n, p)
+	}
+	return nil
 }
 
 func addresses(ips []net.IP) (out []netip.Addr) {

@@ -1,11 +1,15 @@
 package httpapi
 
 import (
+	"context"
 	"net/http"
 	"net/netip"
 	"slices"
 	"strings"
 )
+
+// gatewayKey holds the address of the gateway in the context of a request whose sender it named.
+type gatewayKey struct{}
 
 // behindGateways makes the client that a trusted TLS gateway names the request's sender. Otherwise everybody behind the
 // gateway would share one address in the audit, in the sign-in limits and in the binding of displays.
@@ -17,7 +21,7 @@ func behindGateways(gateways []netip.Addr, next http.Handler) http.Handler {
 		peer, err := netip.ParseAddrPort(r.RemoteAddr)
 		if err == nil && slices.Contains(gateways, peer.Addr().Unmap().WithZone("")) {
 			if client, named := forwardedClient(r.Header); named {
-				r = r.WithContext(r.Context())
+				r = r.WithContext(context.WithValue(r.Context(), gatewayKey{}, r.RemoteAddr))
 				r.RemoteAddr = netip.AddrPortFrom(client, 0).String()
 			}
 		}

@@ -4,9 +4,10 @@ import (
 	"bytes"
 	"io/fs"
 	"mime"
-	"net"
 	"net/http"
+	"net/netip"
 	"path"
+	"slices"
 	"strings"
 
 	"github.com/gin-gonic/gin"
@@ -78,14 +79,20 @@ func (s *Server) rootCertificate(c *gin.Context) {
 	c.Data(http.StatusOK, "application/x-x509-ca-cert", root)
 }
 
-// serveMetrics answers this machine alone; others go through the console.
+// serveMetrics answers only monitors. A gateway has to be one too, so that its header alone admits nobody.
 func (s *Server) serveMetrics(c *gin.Context) {
-	host, _, err := net.SplitHostPort(c.Request.RemoteAddr)
-	if ip := net.ParseIP(host); err != nil || ip == nil || !ip.IsLoopback() {
+	gateway, forwarded := c.Request.Context().Value(gatewayKey{}).(string)
+	if !s.isMonitor(c.Request.RemoteAddr) || forwarded && !s.isMonitor(gateway) {
 		s.missing(c, http.StatusNotFound)
 		return
 	}
 	s.metrics.handler().ServeHTTP(c.Writer, c.Request)
+}
+
+func (s *Server) isMonitor(remote string) bool {
+	at, err := netip.ParseAddrPort(remote)
+	a := at.Addr().Unmap().WithZone("")
+	return err == nil && (a.IsLoopback() || slices.ContainsFunc(s.o.MetricsFrom, func(p netip.Prefix) bool { return p.Contains(a) }))
 }
 
 func (s *Server) page(file string) gin.HandlerFunc {

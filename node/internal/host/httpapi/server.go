@@ -85,6 +85,8 @@ type Options struct {
 	Root []byte
 	// Gateways are the TLS gateways whose X-Forwarded-For is believed.
 	Gateways []netip.Addr
+	// MetricsFrom are the networks that may read /metrics, besides loopback.
+	MetricsFrom []netip.Prefix
 }
 
 // Server answers HTTP for one box.
