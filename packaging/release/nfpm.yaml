@@ -17,6 +17,10 @@ contents:
   - {src: "${FILES}/usr/lib/systemd/system/*", dst: /usr/lib/systemd/system/, expand: true}
   - {src: ../fengqiao-key.service, dst: /usr/lib/systemd/system/multi-user.target.wants/fengqiao-key.service, type: symlink}
   - {src: "${FILES}/usr/lib/udev/rules.d/*", dst: /usr/lib/udev/rules.d/, expand: true}
+  - {src: "${FILES}/usr/share/bash-completion/completions/*", dst: /usr/share/bash-completion/completions/, expand: true}
+  - {src: "${FILES}/usr/share/fish/vendor_completions.d/*", dst: /usr/share/fish/vendor_completions.d/, expand: true}
+  - {src: "${FILES}/usr/share/zsh/vendor-completions/*", dst: /usr/share/zsh/vendor-completions/, expand: true, packager: deb}
+  - {src: "${FILES}/usr/share/zsh/site-functions/*", dst: /usr/share/zsh/site-functions/, expand: true, packager: rpm}
   - {src: "${FILES}/usr/share/doc/fengqiao", dst: /usr/share/doc/fengqiao, type: tree, expand: true}
 # The dpkg and rpm of older Kylin and UOS systems read gzip, but not zstd.
 deb: {compression: gzip}

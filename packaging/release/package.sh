@@ -24,6 +24,16 @@ install -D -m 0644 -t "$FILES/usr/lib/systemd/system" packaging/systemd/*
 install -D -m 0644 -t "$FILES/usr/lib/udev/rules.d" packaging/udev/*
 install -D -m 0644 LICENSE "$docs/copyright"
 gzip -9nc ui/public/licences.txt >"$docs/licences.txt.gz"
+# The completions are the same for every architecture. A program for another one cannot run here, so its source writes them.
+writer=("$FILES/usr/bin/fengqiao")
+if [ "$(go env GOHOSTOS)/$(go env GOHOSTARCH)" != "linux/$ARCH" ]; then
+	writer=(env GOOS= GOARCH= go run ./cmd/fengqiao)
+fi
+# Debian's zsh reads vendor-completions, and that of other systems site-functions.
+for file in bash-completion/completions/fengqiao fish/vendor_completions.d/fengqiao.fish zsh/{vendor-completions,site-functions}/_fengqiao; do
+	mkdir -p "$(dirname "$FILES/usr/share/$file")"
+	"${writer[@]}" completion "${file%%[-/]*}" >"$FILES/usr/share/$file"
+done
 find "$FILES" -exec touch -d "@$SOURCE_DATE_EPOCH" {} +
 
 mkdir -p dist

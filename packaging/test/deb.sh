@@ -4,6 +4,7 @@
 # It upgrades from the baseline, which it takes from the git history.
 set -euo pipefail
 shopt -s inherit_errexit
+export LC_ALL=C # The checks read English messages.
 cd "$(dirname "$0")/../.."
 baseline=$(sed -n 's/^const Baseline = "\(.*\)"$/\1/p' packaging/released/released.go)
 data=/var/lib/fengqiao
@@ -82,6 +83,10 @@ dpkg --refuse-downgrade -i "$new" >/dev/null
 [ "$(installed)" = "$version" ] || fail "the upgrade did not take"
 [ "$before" = "$(sha256sum "$data/identity/box.json")" ] || fail "the upgrade touched the data"
 [ -f /usr/lib/systemd/system/fengqiao.service ] || fail "the unit is gone"
+completions=(bash-completion/completions/fengqiao zsh/vendor-completions/_fengqiao fish/vendor_completions.d/fengqiao.fish)
+for file in "${completions[@]}"; do
+	fengqiao completion "${file%%[-/]*}" | cmp -s - "/usr/share/$file" || fail "/usr/share/$file is not the program's completion"
+done
 enabled && fail "the upgrade enabled what people had disabled"
 fengqiao key move >/dev/null 2>&1 || fail "the key does not move"
 said="$(dpkg -i "$old" 2>&1)" || fail "the downgrade: $said"
@@ -119,6 +124,7 @@ enabled || fail "the upgrade disabled the service"
 dpkg --remove fengqiao >/dev/null
 enabled && fail "removal left the service enabled"
 [ ! -e /usr/bin/fengqiao ] || fail "the program is still there"
+for file in "${completions[@]}"; do [ ! -e "/usr/share/$file" ] || fail "/usr/share/$file is still there"; done
 [ "$before" = "$(sha256sum "$data/identity/box.json")" ] || fail "removal touched the data"
 dpkg -i "$new" >/dev/null
 enabled || fail "installed again, the service does not start with the machine"
