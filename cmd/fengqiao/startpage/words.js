@@ -43,7 +43,7 @@ export const words = /** @satisfies {Record<string, [string, string]>} */ ({
   mediatorDoes: ['案件、卷宗和文书', 'Settles disputes and keeps their files'],
   grid: ['网格员（手机）', 'Grid member (phone)'],
   gridDoes: ['上报、签收、反馈', 'Looks after a part of a village'],
-  portal: ['群众窗口', 'Public portal'],
+  portal: ['群众窗口', 'Portal'],
   portalDoes: ['反映问题、查进度', 'Where residents report and follow up'],
   manual: ['使用手册', 'Manual'],
   manualDoes: ['每件事怎么办', 'How each task is done'],

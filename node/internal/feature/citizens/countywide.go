@@ -32,7 +32,7 @@ type introduced struct {
 
 func (b *Citizens) countyWindow() countywide.Definition {
 	return countywide.Definition{
-		Name: "window", Title: domain.Text{ZH: "群众窗口", EN: "Public window"}, Path: "/window", ID: "Window", Right: route.System,
+		Name: "window", Title: domain.Text{ZH: "群众窗口", EN: "Portal"}, Path: "/window", ID: "Window", Right: route.System,
 		Value: func() ([]byte, error) {
 			at, ok, err := b.pairingOf(b.app.Node.Organisation())
 			if !ok || at.address == byStick {
@@ -75,9 +75,9 @@ func (b *Citizens) introduce(ctx context.Context, township string, value []byte,
 	switch err = client.Introduce(ctx, keys); {
 	case errors.Is(err, wire.ErrUnknown):
 		answer.Problem = &countywide.Problem{ZH: "窗口不接受县里代为接入，请为本单位另取一个接入码",
-			EN: "The window does not take the county's word for this organisation. Ask for an invitation of your own."}
+			EN: "The portal does not take the county's word for this organisation. Ask for an invitation of your own."}
 	case err != nil:
-		answer.Problem = &countywide.Problem{ZH: "县中心连不上窗口，稍后自动再试", EN: "The county's box does not reach the window, and tries again."}
+		answer.Problem = &countywide.Problem{ZH: "县中心连不上窗口，稍后自动再试", EN: "The county's box does not reach the portal, and tries again."}
 	}
 	return errors.Join(err, line.Send(answer))
 }

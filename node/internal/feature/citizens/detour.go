@@ -67,7 +67,7 @@ func (b *Citizens) reach(ctx context.Context, _, address string) (net.Conn, erro
 	return conn, nil
 }
 
-var errNoRoad = errors.New("citizens: no other box leads to the window")
+var errNoRoad = errors.New("citizens: no other box leads to the portal")
 
 // JoinWindow joins a stream of another box of the county to this box's window, until
 // either side ends.

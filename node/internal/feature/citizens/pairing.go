@@ -26,7 +26,7 @@ type pairing struct{ address, public, key string }
 func (p pairing) window() (ed25519.PublicKey, error) {
 	key, err := base64.RawURLEncoding.DecodeString(p.key)
 	if err == nil && len(key) != ed25519.PublicKeySize {
-		err = errors.New("citizens: the key of the window is damaged")
+		err = errors.New("citizens: the key of the portal is damaged")
 	}
 	return key, err
 }
@@ -109,7 +109,7 @@ func (b *Citizens) ConnectWindow(ctx context.Context, c policy.Caller, invitatio
 			wrong.Add("invitation", "used", "这个接入码已用过或已过期，请重新生成", "This invitation was used or is over. Make another.")
 		} else {
 			wrong.Add("invitation", "unreachable", "连不上窗口 "+i.Address+"，请核对网络和防火墙；两边网络不通时，改用 U 盘来回拷贝",
-				"The window at "+i.Address+" does not answer. Check network and firewall, or use a stick where the networks are apart.")
+				"The portal at "+i.Address+" does not answer. Check network and firewall, or use a stick where the networks are apart.")
 		}
 		return &wrong
 	}

@@ -125,7 +125,7 @@ func (b *Citizens) giveReceipt(c *route.Call, id envelope.RecordID, _ route.None
 		return out, err
 	}
 	if !paired {
-		wrong.Add("", "no_window", "本单位还没有接入群众窗口", "This organisation has no public window.")
+		wrong.Add("", "no_window", "本单位还没有接入群众窗口", "This organisation has no portal.")
 		return out, &wrong
 	}
 	phone := ""

@@ -62,23 +62,23 @@ func (b *Citizens) routes() []route.Route {
 	looks := route.Right{Permission: "window", Who: []string{domain.RoleSystemAdmin, domain.RoleDutyOfficer, domain.RoleLeader}}
 	return []route.Route{
 		route.New(route.Route{Right: looks, Method: http.MethodGet, Path: "/window", ID: "getWindow", Packed: true,
-			Summary: "The window for the public"}, b.get),
+			Summary: "The state of the portal"}, b.get),
 		route.New(route.Route{Right: looks, Method: http.MethodGet, Path: "/window/codes", ID: "getWindowCodes", Packed: true,
 			Summary: "The codes that lead there, one for each village"}, b.codes),
 		route.New(route.Route{Right: looks, Method: http.MethodPut, Path: "/window/stick", ID: "readWindowStick", Repeat: route.Harmless,
 			Accepts: mediaStick, Limit: mostOnStick, Summary: "Enter what people sent, from a stick"}, b.readStick),
 		b.app.Audit.Audited("window_stick",
 			route.New(route.Route{Right: looks, Method: http.MethodGet, Path: "/window/stick", ID: "writeWindowStick", Answers: mediaStick,
-				Summary: "What the window shall know, to be taken there on a stick"}, b.writeStick)),
+				Summary: "The answers for the portal, as a file to carry there on a USB drive"}, b.writeStick)),
 		route.New(route.Route{Right: route.Matters, Method: http.MethodPost, Path: "/records/:id/receipt", ID: "giveReceipt",
 			Query:  []route.Param{{Name: "notify", Kind: route.Text, Max: 5}},
-			Repeat: route.Answer, Summary: "Give a citizen who telephoned what follows the matter at the window"}, route.About(b.giveReceipt)),
+			Repeat: route.Answer, Summary: "Give a caller a receipt with which to follow the matter on the portal"}, route.About(b.giveReceipt)),
 		route.New(route.Route{Right: route.Matters, Method: http.MethodPost, Path: "/records/:id/public", ID: "announceRecord",
 			Repeat: route.Answer, Summary: "Draft what the public shall read of a matter, for somebody else to approve"}, route.About(b.announce)),
 		route.New(route.Route{Right: route.System, Method: http.MethodPut, Path: "/window", ID: "pairWindow", Repeat: route.Answer,
-			Summary: "Connect the organisation with a window that invites it"}, b.put),
+			Summary: "Connect the organisation with a portal that invites it"}, b.put),
 		route.New(route.Route{Right: route.System, Method: http.MethodDelete, Path: "/window", ID: "endWindow", Repeat: route.Harmless,
-			Summary: "Bring nothing in from the window any more"}, b.end),
+			Summary: "Disconnect the organisation from the portal"}, b.end),
 		route.New(route.Route{Right: route.System, Method: http.MethodPost, Path: "/window/gaps", ID: "sawWindowGaps", Repeat: route.Harmless,
 			Summary: "Somebody has seen which messages are missing"}, b.saw),
 	}
@@ -109,14 +109,14 @@ func (l *line) stands(lang string) (heard int64, fault string, ahead int64) {
 	defer l.mu.Unlock()
 	switch {
 	case errors.Is(l.fault, wire.ErrUnknown):
-		fault = domain.Text{ZH: "窗口不认识本单位，请重新接入", EN: "The window does not know this organisation. Connect it again."}.In(lang)
+		fault = domain.Text{ZH: "窗口不认识本单位，请重新接入", EN: "The portal does not know this organisation. Connect it again."}.In(lang)
 	case errors.Is(l.fault, wire.ErrReplaced):
 		fault = domain.Text{ZH: "另一台主机已接替本单位", EN: "Another box has this organisation's seat."}.In(lang)
 	case errors.Is(l.fault, errNotEntered):
 		fault = domain.Text{ZH: "有来件登记不了，请查看运行状态；排除后自动继续",
 			EN: "A message cannot be entered. See how the box is; it goes on by itself."}.In(lang)
 	case l.fault != nil:
-		fault = domain.Text{ZH: "连不上窗口，恢复后自动取回来件", EN: "The window is not reached. What lies there comes when it is."}.In(lang)
+		fault = domain.Text{ZH: "连不上窗口，恢复后自动取回来件", EN: "The portal cannot be reached. Its messages are fetched when it is back."}.In(lang)
 	}
 	if l.ahead.Abs() > time.Minute {
 		ahead = l.ahead.Milliseconds()

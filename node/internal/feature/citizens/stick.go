@@ -65,7 +65,7 @@ func (b *Citizens) FromWindowStick(ctx context.Context, file io.Reader) (out Bro
 	bundle, err := wire.ReadBundle(file)
 	switch {
 	case err != nil || !paired:
-		return out, damaged("这不是群众窗口的来件文件，或没有拷完，请重新拷贝", "This is no file of the window, or not all of it. Copy it again.")
+		return out, damaged("这不是群众窗口的来件文件，或没有拷完，请重新拷贝", "This is no file of the portal, or not all of it. Copy it again.")
 	case bundle.Tenant != tenant:
 		return out, damaged("这是%s的来件，请拿到那边去读", "These messages are for %s. Take them there.", b.app.Node.Policy().Name(bundle.Tenant))
 	}
@@ -81,7 +81,7 @@ func (b *Citizens) FromWindowStick(ctx context.Context, file io.Reader) (out Bro
 	for _, signed := range bundle.Heads {
 		head, err := signed.Open(window)
 		if err != nil {
-			return out, damaged("这个文件被改动过，或来自另一个窗口", "This file was changed, or comes from another window.")
+			return out, damaged("这个文件被改动过，或来自另一个窗口", "This file was changed, or comes from another portal.")
 		}
 		body, last := io.LimitReader(file, head.Size), position{head.Seq, signed.Hash()}
 		fresh, err := b.take(ctx, c, head, last, 0, func() (io.ReadCloser, error) { return io.NopCloser(body), nil })

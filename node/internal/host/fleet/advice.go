@@ -161,7 +161,7 @@ var advice = map[string]domain.Text{
 	},
 	"window": {
 		ZH: "请该单位打开“群众窗口”查看；连不上的，检查窗口服务器和到它的网络。",
-		EN: "Have them open Public window. If it is not reached, check the window's server and the network to it.",
+		EN: "Have them open the page Portal. If the portal is not reached, check its server and the network to it.",
 	},
 	"county_wide": {
 		ZH: "请该单位打开这项设置的页面，按那里的提示处理，或改用本单位的设置。",

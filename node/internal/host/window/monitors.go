@@ -60,7 +60,7 @@ func (w *Window) readyz(out http.ResponseWriter, _ *http.Request) {
 
 var (
 	waitingMetric = prometheus.NewDesc("fengqiao_window_waiting_messages",
-		"Messages that the window still keeps for an organisation.", []string{"organisation"}, nil)
+		"Messages that the portal still keeps for an organisation.", []string{"organisation"}, nil)
 	seenMetric = prometheus.NewDesc("fengqiao_window_box_last_seen_timestamp_seconds",
 		"When the organisation's box last connected, 0 for never.", []string{"organisation"}, nil)
 	freeMetric = prometheus.NewDesc("fengqiao_disk_free_bytes", "Free bytes of the data disk.", nil, nil)

@@ -277,12 +277,12 @@ func (w *Window) towns(p *page, r *http.Request) error {
 		}
 		return w.home(p, r)
 	}
-	p.Name, p.Title, p.Data = "towns", p.T("群众窗口", "Public window"), list
+	p.Name, p.Title, p.Data = "towns", p.T("群众窗口", "Portal"), list
 	return nil
 }
 
 func (w *Window) home(p *page, _ *http.Request) error {
-	p.Name, p.Title = "home", p.Town.Name+p.T("群众窗口", " · Public window")
+	p.Name, p.Title = "home", p.Town.Name+p.T("群众窗口", " · Portal")
 	return nil
 }
 

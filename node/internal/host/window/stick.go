@@ -165,7 +165,7 @@ func Exchange(ctx context.Context, dir, boxes, stick string) (*Exchanged, error)
 	}
 	if _, err := c.Waiting(ctx); err != nil {
 		return nil, errors.Join(said("连不上本机的窗口 "+boxes+"，请确认它正在运行；端口不同时用 --boxes 写明",
-			"The window at "+boxes+" does not answer. See whether it runs, or name its port with --boxes."), err)
+			"The portal at "+boxes+" does not answer. See whether it runs, or name its port with --boxes."), err)
 	}
 	e := &Exchanged{Out: map[string]int{}, Refused: map[string]error{}}
 	if err := e.read(ctx, c, stick); err != nil {
@@ -206,12 +206,12 @@ func whyNot(err error) error {
 	switch {
 	case errors.Is(err, wire.ErrUnknown):
 		return said("窗口不认识这个单位，或接入码已用过、已过期，请重新取接入码",
-			"The window does not know this organisation, or its invitation was used or is over. Make another.")
+			"The portal does not know this organisation, or its invitation was used or is over. Make another.")
 	case errors.Is(err, wire.ErrReplaced):
 		return said("另一台主机已接替这个单位，请用那台主机取出的答复", "Another box has this organisation's seat. Take the answers from that one.")
 	case errors.Is(err, wire.ErrLate):
 		return said("窗口已读入过更新的答复。如果这份是刚取出的，请先校准主机的时间，再重新取出",
-			"The window has read newer answers. If this file is the newest, correct the box's clock and take the answers again.")
+			"The portal has read newer answers. If this file is the newest, correct the box's clock and take the answers again.")
 	}
 	return said("文件损坏或没有拷完，请重新取出答复", "The file is damaged or not complete. Take the answers again.")
 }

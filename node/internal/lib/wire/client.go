@@ -29,13 +29,13 @@ type Client struct {
 }
 
 // ErrReplaced: another box has the seat of the organisation.
-var ErrReplaced = errors.New("wire: the window knows a newer box of this organisation")
+var ErrReplaced = errors.New("wire: the portal knows a newer box of this organisation")
 
 // ErrLate means that the window has read a later file of answers.
-var ErrLate = errors.New("wire: the window has read later answers")
+var ErrLate = errors.New("wire: the portal has read later answers")
 
 // ErrUnknown: the window does not know the organisation, or not by this key.
-var ErrUnknown = errors.New("wire: the window does not know this organisation")
+var ErrUnknown = errors.New("wire: the portal does not know this organisation")
 
 // Dial opens a connection to an address.
 type Dial func(ctx context.Context, network, address string) (net.Conn, error)

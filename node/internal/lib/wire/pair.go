@@ -59,7 +59,7 @@ func (i Invitation) String() string {
 }
 
 // ErrNoInvitation: the text is none, or not all of it.
-var ErrNoInvitation = errors.New("wire: no invitation of a window")
+var ErrNoInvitation = errors.New("wire: no invitation of a portal")
 
 // ParseInvitation reads one, however it was wrapped on its way.
 func ParseInvitation(s string) (i Invitation, err error) {

@@ -34,7 +34,7 @@ const (
 )
 
 // ErrNoBundle: the file holds something else, or is damaged where it begins.
-var ErrNoBundle = errors.New("wire: no file of a window")
+var ErrNoBundle = errors.New("wire: no file of a portal")
 
 // Write puts the beginning of the file.
 func (b *Bundle) Write(out io.Writer) error {

@@ -95,7 +95,7 @@ type Signed struct {
 }
 
 // ErrForged: it does not come from the window that the box knows.
-var ErrForged = errors.New("wire: not signed by this window")
+var ErrForged = errors.New("wire: not signed by this portal")
 
 // Sign fixes a head.
 func Sign(h *Head, key ed25519.PrivateKey) (Signed, error) {

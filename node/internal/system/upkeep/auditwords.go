@@ -122,7 +122,7 @@ var ownPapers = map[string]domain.Text{
 	"import_mistakes": {ZH: "待改正的导入表", EN: "Import with its mistakes marked"},
 	"monthly_report":  {ZH: "月报年报", EN: "Report of a period"},
 	"rewards":         {ZH: "奖励发放表", EN: "List of rewards"},
-	"window_stick":    {ZH: "带到群众窗口的文件", EN: "File for the public window"},
+	"window_stick":    {ZH: "带到群众窗口的文件", EN: "File for the portal"},
 }
 
 var (
