@@ -36,7 +36,7 @@ var sharedRewordings = map[Text]string{
 	{"结案", "Close"}:                  "办结",
 }
 
-// englishRewordings does the same for English titles of steps. The Chinese title tells equal English ones apart.
+// englishRewordings does the same for English titles. The Chinese title tells equal English ones apart.
 var englishRewordings = map[Text]string{
 	{"亮牌督办", "Issue a card"}:                  "Issue a warning card",
 	{"取消督办", "Lift a card"}:                   "Lift a warning card",
@@ -66,6 +66,9 @@ var englishRewordings = map[Text]string{
 
 	{"激化风险报公安", "Report the risk to the police"}: "Report a risk of violence",
 	{"已报公安", "Reported to the police"}:           "Risk of violence reported",
+
+	{"群众窗口", "Public window"}:                                    "Portal",
+	{"企业在群众窗口先自查", "Enterprises check themselves at the window"}: "Enterprises check themselves on the portal",
 }
 
 func reworded(title Text) string {

@@ -185,7 +185,7 @@ tables:
       - {code: attachments, zh: 附件, en: Attachments}
       - {code: walls, zh: 大屏声音, en: Sound of walls}
       - {code: county, zh: 县级联网, en: County}
-      - {code: window, zh: 群众窗口, en: Public window}
+      - {code: window, zh: 群众窗口, en: Portal}
       - {code: held_sends, zh: 暂停发送, en: Held sends}
       - {code: gateway, zh: 短信语音网关, en: Gateway for messages and calls}
       - {code: systems, zh: 外部系统, en: Other systems}
