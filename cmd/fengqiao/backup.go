@@ -42,7 +42,7 @@ func backupCreate() *cobra.Command {
 				}
 				path := filepath.Join(to, plan.Name)
 				err := backup.Save(path, func(w io.Writer) error {
-					return door.Fetch(c.Context(), "backup", nil, &meter{w: w, show: percent("备份 / archive"), total: plan.Bytes})
+					return door.Fetch(c.Context(), "backup", nil, &meter{w: w, show: percent(pick("备份", "archive")), total: plan.Bytes})
 				})
 				statusLine("")
 				if err == nil {
@@ -51,16 +51,14 @@ func backupCreate() *cobra.Command {
 				if err != nil {
 					return err
 				}
-				fmt.Fprintf(c.OutOrStdout(), "备份完成 / archive: %s\n", path)
+				tell(c.OutOrStdout(), "备份完成：%s", "archive: %s", path)
 				return nil
 			})
 		},
 	}
 	dataFlag(c, &dir)
-	c.Flags().StringVar(&to, "to", "", "写到哪个目录或 U 盘 / directory or stick to write to")
-	if err := c.MarkFlagRequired("to"); err != nil {
-		panic(err)
-	}
+	c.Flags().StringVar(&to, "to", "", "写到哪个目录或 U 盘 / directory or USB drive to write to")
+	require(c, "to")
 	return c
 }
 
@@ -95,11 +93,11 @@ func backupSchedule() *cobra.Command {
 		},
 	}
 	dataFlag(c, &dir)
-	c.Flags().StringVar(&in.Dir, "to", "", "写到哪个目录或 U 盘 / directory or stick to write to")
-	c.Flags().IntVar(&in.Hour, "hour", 2, "几点开始，北京时间 / hour of the night, Beijing time")
+	c.Flags().StringVar(&in.Dir, "to", "", "写到哪个目录或 U 盘 / directory or USB drive to write to")
+	c.Flags().IntVar(&in.Hour, "hour", 2, "几点开始，北京时间 / starting hour, Beijing time")
 	c.Flags().IntVar(&in.Keep, "keep", 14, "保留几份 / number of backups to keep")
 	c.Flags().BoolVar(&in.OwnDisk, "own-disk", false, "明知与数据在同一块盘上，仍然写入 / allow backups on the same disk as the data")
-	c.Flags().BoolVar(&auto, "auto", false, "由本机选择写到哪里，这是默认的做法 / let the box choose where to write, as it does by default")
+	c.Flags().BoolVar(&auto, "auto", false, "由本机选择写到哪里，这是默认的做法 / let the box choose where to write, which is the default")
 	c.MarkFlagsMutuallyExclusive("to", "auto")
 	return c
 }
@@ -114,19 +112,13 @@ func backupVerify() *cobra.Command {
 			if err != nil {
 				return err
 			}
-			r, err := backup.Verify(c.Context(), args[0], secret, percent("验证 / verify"))
+			r, err := backup.Verify(c.Context(), args[0], secret, percent(pick("验证", "verify")))
 			statusLine("")
 			if err != nil {
 				return err
 			}
-			fmt.Fprintf(
-				c.OutOrStdout(),
-				"[+] 备份完好 / the archive is whole: %s, %s, %d 文件 files, %d 字节 bytes\n",
-				r.Header.Organisation,
-				r.Header.Created.Local().Format("2006-01-02 15:04"),
-				r.Files,
-				r.Bytes,
-			)
+			tell(c.OutOrStdout(), "[+] 备份完好：%s，%s，%d 个文件，%d 字节", "[+] the archive is whole: %s, %s, %d files, %d bytes",
+				r.Header.Organisation, r.Header.Created.Local().Format("2006-01-02 15:04"), r.Files, r.Bytes)
 			return nil
 		},
 	}
@@ -181,7 +173,7 @@ func backupExpire() *cobra.Command {
 				}
 				old := backup.Expired(archives, box.Box, time.Now().AddDate(0, 0, -days))
 				for _, a := range old {
-					printArchive(c, "清除 / remove ", a)
+					printArchive(c, pick("清除 ", "remove "), a)
 				}
 				if dry || len(old) == 0 {
 					return nil
@@ -216,6 +208,7 @@ func backupGone() *cobra.Command {
 	c := &cobra.Command{
 		Use:   "gone [NAME...]",
 		Short: "登记已销毁的备份；不带名称时列出未登记的 / record backups as destroyed; without a name, list the others",
+		Args:  cobra.ArbitraryArgs,
 		RunE: func(c *cobra.Command, args []string) error {
 			return throughDoor(c, dir, func(door *control.Client) error {
 				if len(args) > 0 {
@@ -240,10 +233,10 @@ func askSecret(c *cobra.Command) (string, error) {
 	if s := os.Getenv("FENGQIAO_SHEET_KEY"); s != "" {
 		return s, nil
 	}
-	fmt.Fprint(c.ErrOrStderr(), "密钥封存单上的密钥 / key of the emergency sheet: ")
+	fmt.Fprint(c.ErrOrStderr(), pick("密钥封存单上的密钥：", "key of the emergency sheet: "))
 	line, err := bufio.NewReader(c.InOrStdin()).ReadString('\n')
 	if strings.TrimSpace(line) == "" {
-		return "", errors.Join(errors.New("没有输入密钥 / no key was given"), err)
+		return "", errors.Join(errorf("没有输入密钥", "no key was given"), err)
 	}
 	return line, nil
 }

@@ -24,7 +24,7 @@ func certificateCommand() *cobra.Command {
 				if err := door.Call(c.Context(), tool.tool, nil, nil, &root); err != nil {
 					return err
 				}
-				_, err := fmt.Fprintf(c.OutOrStdout(), "%s\n%s\n/ca.crt  SHA-256 %s\n", root.Text.ZH, root.Text.EN, root.Fingerprint)
+				_, err := fmt.Fprintf(c.OutOrStdout(), "%s\n/ca.crt  SHA-256 %s\n", root.Text.In(language), root.Fingerprint)
 				return err
 			})
 		}}

@@ -38,8 +38,9 @@ func TestMain(m *testing.M) {
 		main()
 		return
 	}
+	language = "en"                                   // So it is for the programs that the tests start, unless they use toolIn.
 	config, err := os.MkdirTemp("", "fengqiao-keys-") // New boxes must not put their keys into the real home directory.
-	if err = errors.Join(err, os.Setenv("XDG_CONFIG_HOME", config)); err != nil {
+	if err = errors.Join(err, os.Setenv("XDG_CONFIG_HOME", config), os.Setenv("LC_ALL", "C")); err != nil {
 		panic(err)
 	}
 	defer os.RemoveAll(config)
@@ -55,7 +56,14 @@ func program(args ...string) *exec.Cmd {
 // tool runs a command to its end and gives output and exit code.
 func tool(t *testing.T, args ...string) (string, int) {
 	t.Helper()
-	out, err := program(args...).CombinedOutput()
+	return toolIn(t, "C", args...)
+}
+
+func toolIn(t *testing.T, locale string, args ...string) (string, int) {
+	t.Helper()
+	cmd := program(args...)
+	cmd.Env = append(cmd.Env, "LC_ALL="+locale)
+	out, err := cmd.CombinedOutput()
 	var ended *exec.ExitError
 	if err != nil && !errors.As(err, &ended) {
 		t.Fatal(err)
@@ -239,7 +247,7 @@ func TestProgramInATechniciansHand(t *testing.T) {
 		t.Skip("takes minutes with the race detector")
 	}
 	dir, s, sheet := newBox(t, file(t, "d.csv", divisionsCSV))
-	if again, code := tool(t, "setup-code", "--data", dir); code == 0 || !strings.Contains(again, "已经完成") {
+	if again, code := tool(t, "setup-code", "--data", dir); code == 0 || !strings.Contains(again, "done already") {
 		t.Fatalf("a second set-up: %s", again)
 	}
 	mustTool(t, "import", "stations", "--data", dir, file(t, "s.csv", "代码,名称,上级\n330681109-S01,执法中队,枫桥镇\n"))
@@ -252,7 +260,7 @@ func TestProgramInATechniciansHand(t *testing.T) {
 		dir,
 		file(t, "p.csv", "登录名,姓名,角色,单位\nduty01,赵值班,值班员,枫桥镇\nlead01,钱领导,分管领导,枫桥镇\nmed01,孙调解,调解员,枫桥镇调委会\n"),
 	)
-	if strings.Count(out, "初始密码 / first password") != 3 {
+	if strings.Count(out, "first password:") != 3 {
 		t.Fatal(out)
 	}
 	mustTool(t, "import", "rosters", "--data", dir, "--user", "duty01", file(t, "r.csv", "日期,班次,带班领导,值班人员\n2026-12-01,白班,lead01,duty01\n"))
@@ -260,7 +268,7 @@ func TestProgramInATechniciansHand(t *testing.T) {
 	if out, code := tool(t, "import", "cases", "--data", dir, cases); code != 1 || !strings.Contains(out, "--user") {
 		t.Fatalf("cases without a user: %d %s", code, out)
 	}
-	if out, code := tool(t, "import", "cases", "--data", dir, "--user", "med01", cases); code != 1 || !strings.Contains(out, "没有这项权限") {
+	if out, code := tool(t, "import", "cases", "--data", dir, "--user", "med01", cases); code != 1 || !strings.Contains(out, "has no right") {
 		t.Fatalf("cases by a mediator: %d %s", code, out)
 	}
 	mustTool(t, "import", "cases", "--data", dir, "--user", "duty01", "--dry-run", cases)
@@ -289,13 +297,14 @@ func TestProgramInATechniciansHand(t *testing.T) {
 		"event",
 		file(t, "e.csv", "编号,事件名称,事件大类,发生村（社区）,发生时间\n旧1,老井塌陷,民生服务,枫源村,2024-02-20 10:00\n"),
 	)
-	if out := mustTool(t, "clock", "source", "--data", dir, "own", "--compared"); !strings.Contains(out, "本机时钟") {
+	if out := mustTool(t, "clock", "source", "--data", dir, "own", "--compared"); !strings.Contains(out, "own clock") {
 		t.Fatal(out)
 	}
-	if out, code := tool(t, "clock", "source", "--data", dir, "not a server"); code != 1 || !strings.Contains(out, "请填写时间服务器的地址") {
+	if out, code := tool(t, "clock", "source", "--data", dir, "not a server"); code != 1 ||
+		!strings.Contains(out, "Give the address of the time server") {
 		t.Fatalf("a bad time server: %d %s", code, out)
 	}
-	if out := mustTool(t, "clock", "show", "--data", dir); !strings.Contains(out, "本机时钟") {
+	if out := mustTool(t, "clock", "show", "--data", dir); !strings.Contains(out, "own clock") {
 		t.Fatal(out)
 	}
 	scans := t.TempDir()
@@ -306,11 +315,11 @@ func TestProgramInATechniciansHand(t *testing.T) {
 	withScans := file(t, "f.csv", "编号,事件名称,事件大类,发生村（社区）,发生时间,扫描件\n旧2,路灯,民生服务,枫源村,2024-02-21 10:00,旧2\n")
 	old := file(t, "事件台账.csv", "编号,事件名称,事件大类,状态,受理日期,扫描件\n旧7,路灯,其他,办理中,2026-02-20,旧2\n")
 	move := []string{"import", "all", "--data", dir, "--user", "duty01", "--files", scans, old}
-	if out := mustTool(t, move...); !strings.Contains(out, "在办 / open 1") || !strings.Contains(out, "--bring") {
+	if out := mustTool(t, move...); !strings.Contains(out, "open 1") || !strings.Contains(out, "--bring") {
 		t.Error(out)
 	}
 	for range 2 { // what stopped half way goes on with the same call
-		if out := mustTool(t, append(move, "--bring")...); !strings.Contains(out, "已导入 1 行") {
+		if out := mustTool(t, append(move, "--bring")...); !strings.Contains(out, "1 rows brought") {
 			t.Error(out)
 		}
 	}
@@ -321,7 +330,7 @@ func TestProgramInATechniciansHand(t *testing.T) {
 	if out := mustTool(t, "import", "cases", "--data", dir, "--user", "duty01", "--kind", "event", "--files", scans,
 		withScans); !strings.Contains(
 		out,
-		"附件 / attachments: 1 个，其中 1 个",
+		"attachments: 1, 1 of them",
 	) {
 		t.Fatal(out)
 	}
@@ -360,7 +369,7 @@ func schedules(t *testing.T, dir string) {
 func expires(t *testing.T, dir, stick string) {
 	t.Helper()
 	first := strings.TrimSpace(mustTool(t, "backup", "gone", "--data", dir))
-	if out := mustTool(t, "backup", "expire", "--data", dir, "--days", "0", stick); strings.Contains(out, "清除") {
+	if out := mustTool(t, "backup", "expire", "--data", dir, "--days", "0", stick); strings.Contains(out, "remove") {
 		t.Errorf("the only archive expired: %s", out)
 	}
 	time.Sleep(1100 * time.Millisecond) // names have seconds
@@ -379,7 +388,7 @@ func expires(t *testing.T, dir, stick string) {
 	if strings.Count(left, ".fqb") != 1 || strings.Contains(left, first[len(first)-20:]) {
 		t.Errorf("the box still knows: %s", left)
 	}
-	if out, code := tool(t, "backup", "gone", "--data", dir, "never.fqb"); code == 0 || !strings.Contains(out, "没有找到") {
+	if out, code := tool(t, "backup", "gone", "--data", dir, "never.fqb"); code == 0 || !strings.Contains(out, "not found") {
 		t.Errorf("an unknown archive: %d %s", code, out)
 	}
 }
@@ -438,10 +447,11 @@ func takeBack(t *testing.T, first map[string][]byte) {
 // confirmAccess answers the question of a restored box that is not running.
 func confirmAccess(t *testing.T, dir string) {
 	t.Helper()
-	if out, code := tool(t, "backup", "confirm", "--data", dir, "--revoke", "mistyped"); code != 1 || !strings.Contains(out, "清单上没有") {
+	if out, code := tool(t, "backup", "confirm", "--data", dir, "--revoke", "mistyped"); code != 1 ||
+		!strings.Contains(out, "mistyped is not on the list") {
 		t.Fatalf("a wrong id: %d %s", code, out)
 	}
-	if out := mustTool(t, "backup", "confirm", "--data", dir); !strings.Contains(out, "break-glass  应急码") {
+	if out := mustTool(t, "backup", "confirm", "--data", dir); !strings.Contains(out, "break-glass  emergency codes") {
 		t.Fatalf("the question: %s", out)
 	}
 	mustTool(t, "backup", "confirm", "--data", dir, "--revoke", "break-glass")
@@ -462,13 +472,13 @@ func restored(t *testing.T, stick string, sheet api.Sheet, before string) {
 	}
 	dir := filepath.Join(t.TempDir(), "again")
 	t.Setenv("FENGQIAO_SHEET_KEY", "AGE-SECRET-KEY-1WRONG")
-	if out, code := tool(t, "backup", "restore", "--data", dir, archives[0]); code != 1 || !strings.Contains(out, "密钥不对") {
+	if out, code := tool(t, "backup", "restore", "--data", dir, archives[0]); code != 1 || !strings.Contains(out, "the key does not open") {
 		t.Fatalf("a wrong key: %d %s", code, out)
 	}
 	t.Setenv("FENGQIAO_SHEET_KEY", strings.Join(sheet.Secret, " "))
 	mustTool(t, "backup", "verify", archives[0])
 	mustTool(t, "backup", "restore", "--data", dir, archives[0])
-	if out, code := tool(t, "backup", "restore", "--data", dir, archives[0]); code != 1 || !strings.Contains(out, "不是空的") {
+	if out, code := tool(t, "backup", "restore", "--data", dir, archives[0]); code != 1 || !strings.Contains(out, "not empty") {
 		t.Fatalf("over a box: %d %s", code, out)
 	}
 	after := mustTool(t, "check", "--data", dir, "--deep")
@@ -621,7 +631,7 @@ func TestProgramAsAService(t *testing.T) {
 		t.Error(out)
 	}
 	s.founded() // under the new root
-	if out, code := tool(t, "serve", "--data", dir, "--listen", "127.0.0.1:0"); code != 1 || !strings.Contains(out, "另一个进程") {
+	if out, code := tool(t, "serve", "--data", dir, "--listen", "127.0.0.1:0"); code != 1 || !strings.Contains(out, "another process") {
 		t.Fatalf("served twice: %d %s", code, out)
 	}
 	s.stop(syscall.SIGTERM)

@@ -12,7 +12,7 @@ import (
 )
 
 // accessTitles name the kinds of access that the administrator is asked about.
-var accessTitles = map[string]string{"keys": "密钥 / key", "displays": "大屏 / display", "codes": "应急码 / emergency codes"}
+var accessTitles = map[string]string{"keys": pick("密钥", "key"), "displays": pick("大屏", "display"), "codes": pick("应急码", "emergency codes")}
 
 func backupConfirm() *cobra.Command {
 	var dir string
@@ -20,7 +20,7 @@ func backupConfirm() *cobra.Command {
 	var answer control.RestoreAnswer
 	c := &cobra.Command{
 		Use:   "confirm",
-		Short: "恢复以后，确认哪些密钥、大屏和应急码仍然有效 / after a restore, say which keys, displays and emergency codes still hold",
+		Short: "恢复以后，确认哪些密钥、大屏和应急码仍然有效 / after a restore, confirm which keys, displays and emergency codes are still valid",
 		Args:  cobra.NoArgs,
 		RunE: func(c *cobra.Command, _ []string) error {
 			return throughDoor(c, dir, func(door *control.Client) error {
@@ -36,19 +36,19 @@ func backupConfirm() *cobra.Command {
 					return err
 				}
 				if len(answer.Revoke) > 0 {
-					fmt.Fprintf(c.OutOrStdout(), "已作废 / revoked: %s\n", strings.Join(answer.Revoke, " "))
+					tell(c.OutOrStdout(), "已作废：%s", "revoked: %s", strings.Join(answer.Revoke, " "))
 				}
 				if slices.Contains(answer.Revoke, "break-glass") {
-					fmt.Fprintf(c.OutOrStdout(), "请制作新的应急码 / make new emergency codes: %s\n", commandLine(dir, "new-sheet"))
+					tell(c.OutOrStdout(), "请制作新的应急码：%s", "make new emergency codes: %s", commandLine(dir, "new-sheet"))
 				}
-				fmt.Fprintln(c.OutOrStdout(), "未作废的都已确认有效 / all that was not revoked is confirmed")
+				tell(c.OutOrStdout(), "未作废的都已确认有效", "all that was not revoked is confirmed")
 				return nil
 			})
 		},
 	}
 	dataFlag(c, &dir)
 	c.Flags().StringSliceVar(&answer.Revoke, "revoke", nil, "作废这些编号，确认其余的 / revoke these ids, and confirm the others")
-	c.Flags().BoolVar(&keepAll, "keep-all", false, "全部仍然有效 / all of them still hold")
+	c.Flags().BoolVar(&keepAll, "keep-all", false, "全部仍然有效 / confirm all of them")
 	c.MarkFlagsMutuallyExclusive("revoke", "keep-all")
 	return c
 }
@@ -62,14 +62,14 @@ func printQuestion(out io.Writer, dir string, review control.RestoreReview) {
 	}
 	switch {
 	case len(lines) == 0:
-		fmt.Fprintln(out, "没有要确认的 / there is nothing to confirm")
+		tell(out, "没有要确认的", "there is nothing to confirm")
 		return
 	case review.CaughtUp:
-		fmt.Fprintln(out, "已与县里同步。只有吊销时没有送到县里的，才需要再作废。\n"+
+		tell(out, "已与县里同步。只有吊销时没有送到县里的，才需要再作废。",
 			"The box has caught up with its county. Revoke only those whose revocation never reached it.")
 	default:
-		fmt.Fprintln(out, "下面哪些仍然有效？回答之前，不向任何旧密钥送出数据。\nWhich of these still hold? Until you answer, nothing is handed out to these keys.")
+		tell(out, "下面哪些仍然有效？回答之前，不向任何旧密钥送出数据。", "Which of these still hold? Until you answer, nothing is handed out to these keys.")
 	}
-	fmt.Fprintf(out, "%s\n回答 / answer with one of:\n  %s\n  %s\n", strings.Join(lines, "\n"),
+	tell(out, "%s\n用其中一条回答：\n  %s\n  %s", "%s\nanswer with one of:\n  %s\n  %s", strings.Join(lines, "\n"),
 		commandLine(dir, "backup confirm", "--revoke", "ID,ID"), commandLine(dir, "backup confirm", "--keep-all"))
 }

@@ -93,9 +93,9 @@ func TestWhatACopiedDirectoryReveals(t *testing.T) {
 	mustTool(t, "county", "create", "--data", dir, "--listen", "127.0.0.1:0")
 	numbers := []string{phone, card, oldCard, abroad, landline}
 	for _, word := range append(numbers, name) {
-		for !strings.Contains(mustTool(t, "search", "--data", dir, "--user", "duty01", word), "total 1，") {
+		for !strings.Contains(mustTool(t, "search", "--data", dir, "--user", "duty01", word), "total 1,") {
 			if strings.Contains(mustTool(t, "index", "status", "--data", dir), "documents: 1\n") {
-				says(t, mustTool(t, "search", "--data", dir, "--user", "duty01", word), "total 1，")
+				says(t, mustTool(t, "search", "--data", dir, "--user", "duty01", word), "total 1,")
 			}
 		}
 	}

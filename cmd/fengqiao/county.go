@@ -29,33 +29,30 @@ func countyCommand() *cobra.Command {
 }
 
 func countyCreate() *cobra.Command {
-	var dir, listen string
-	var addresses []string
+	var dir string
+	var at control.Address
 	c := &cobra.Command{
 		Use:   "create",
-		Short: "在县中心这台上建立县级联网 / make the county on this box",
+		Short: "在县中心这台上建立县级联网 / create the county's network on this box",
 		Args:  cobra.NoArgs,
 		RunE: func(c *cobra.Command, _ []string) error {
 			return throughDoor(c, dir, func(door *control.Client) error {
-				in := control.Founding{Listen: listen, Addresses: addresses}
+				in := control.Founding{Listen: at.Listen, Addresses: at.Addresses}
 				if len(in.Addresses) == 0 {
-					in.Addresses = ownAddresses(listen)
+					in.Addresses = ownAddresses(in.Listen)
 				}
 				var code api.CountyCode
 				if err := door.Call(c.Context(), "county-create", in, nil, &code); err != nil {
 					return err
 				}
-				fmt.Fprintf(c.OutOrStdout(), "县级联网已建立，乡镇从这里接入 / the county is made; townships reach it at: %v\n", in.Addresses)
+				tell(c.OutOrStdout(), "县级联网已建立，乡镇从这里接入：%v", "the county is made; townships reach it at: %v", in.Addresses)
 				printCode(c.OutOrStdout(), code)
 				return printInviting(c, door, dir)
 			})
 		},
 	}
 	dataFlag(c, &dir)
-	c.Flags().StringVar(&listen, "listen", ":"+countyPort, "供其他机器接入的地址和端口 / address and port for other boxes")
-	c.Flags().
-		StringSliceVar(&addresses, "address", nil,
-			"乡镇从哪里找到本机（主机:端口）；不写则用本机的各个地址 / host:port under which townships find this box; default: this machine's addresses")
+	addressFlags(c, &at)
 	return c
 }
 
@@ -66,7 +63,7 @@ func countyAddress() *cobra.Command {
 	var in control.Address
 	c := &cobra.Command{
 		Use:   "address",
-		Short: "让其他机器能接入本机（表决、开入网码前要有） / let other boxes dial this one, to vote or to let others in",
+		Short: "让其他机器能接入本机（表决、开入网码前要有） / accept connections from other boxes, which voting and issuing tokens need",
 		Args:  cobra.NoArgs,
 		RunE: func(c *cobra.Command, _ []string) error {
 			return throughDoor(c, dir, func(door *control.Client) error { return setAddress(c, door, in) })
@@ -78,11 +75,11 @@ func countyAddress() *cobra.Command {
 }
 
 func addressFlags(c *cobra.Command, in *control.Address) {
-	c.Flags().StringVar(&in.Listen, "listen", ":"+countyPort, "供其他机器接入本机的地址和端口 / address and port where other boxes can dial this one")
-	c.Flags().
-		StringSliceVar(&in.Addresses, "address", nil,
-			"它们从哪里找到本机（主机:端口）；不写则用本机的各个地址 / host:port under which they find it; default: this machine's addresses")
+	c.Flags().StringVar(&in.Listen, "listen", ":"+countyPort, "供其他机器接入本机的地址和端口 / address and port to listen on for other boxes")
+	c.Flags().StringSliceVar(&in.Addresses, "address", nil, addressUsage)
 }
+
+const addressUsage = "其他机器从哪里找到本机（主机:端口）；不写则用本机的各个地址 / host:port that other boxes dial; by default this machine's addresses"
 
 func setAddress(c *cobra.Command, door *control.Client, in control.Address) error {
 	if len(in.Addresses) == 0 {
@@ -92,7 +89,7 @@ func setAddress(c *cobra.Command, door *control.Client, in control.Address) erro
 	if err := door.Call(c.Context(), "county-address", in, nil, &now); err != nil {
 		return err
 	}
-	fmt.Fprintf(c.OutOrStdout(), "其他机器从这里接入 / other boxes reach this one at: %s\n", strings.Join(now, " "))
+	tell(c.OutOrStdout(), "其他机器从这里接入：%s", "other boxes reach this one at: %s", strings.Join(now, " "))
 	return nil
 }
 
@@ -120,7 +117,7 @@ func countyToken() *cobra.Command {
 	var in control.Invitation
 	c := &cobra.Command{
 		Use:   "token",
-		Short: "给一个乡镇开入网码 / a token for one township",
+		Short: "给一个乡镇开入网码 / issue a token with which one township joins",
 		Args:  cobra.NoArgs,
 		RunE: func(c *cobra.Command, _ []string) error {
 			return throughDoor(c, dir, func(door *control.Client) error {
@@ -128,22 +125,16 @@ func countyToken() *cobra.Command {
 				if err := door.Call(c.Context(), "county-token", in, nil, &t); err != nil {
 					return err
 				}
-				join, wizard := commandLine(packageDir, "join", t.Token), "新机器：在首次设置页选“凭入网码加入县里”并粘贴 / "+
-					"on a new box: paste it under \"Join with a token\" on the first-run page\n已在使用的机器 / on a box that is in use"
+				tell(c.OutOrStdout(), "入网码（限 %s 使用一次，%s 前有效）：\n\n%s\n", "token for %s, once, until %s:\n\n%s\n",
+					t.Organisation, time.UnixMilli(t.Expires).Format(time.DateTime), t.Token)
 				if in.Replace {
-					join, wizard = commandLine(packageDir, "join", "--replace", t.Token), "在没有做过首次设置的新机器上 / on a new box that is not set up"
+					tell(c.OutOrStdout(), "在没有做过首次设置的新机器上：\n  %s", "on a new box that is not set up:\n  %s",
+						commandLine(packageDir, "join", "--replace", t.Token))
+					return nil
 				}
-				fmt.Fprintf(
-					c.OutOrStdout(),
-					"入网码（限 %s 使用一次，%s 前有效）/ token for %s, once, until %s:\n\n%s\n\n%s:\n  %s\n",
-					t.Organisation,
-					time.UnixMilli(t.Expires).Format(time.DateTime),
-					t.Organisation,
-					time.UnixMilli(t.Expires).Format(time.DateTime),
-					t.Token,
-					wizard,
-					join,
-				)
+				tell(c.OutOrStdout(), "新机器：在首次设置页选“凭入网码加入县里”并粘贴\n已在使用的机器：\n  %s",
+					"on a new box: paste it under \"Join with a token\" on the first-run page\non a box that is in use:\n  %s",
+					commandLine(packageDir, "join", t.Token))
 				return nil
 			})
 		},
@@ -151,10 +142,8 @@ func countyToken() *cobra.Command {
 	dataFlag(c, &dir)
 	c.Flags().StringVar(&in.Organisation, "for", "", "该乡镇的单位代码 / organisation code of the township")
 	c.Flags().DurationVar(&in.Life, "valid", 7*24*time.Hour, "入网码多久内有效 / how long the token can be used")
-	c.Flags().BoolVar(&in.Replace, "replace", false, "该单位原来的机器已损坏，移出县级联网 / the organisation's present box is dead and leaves the county")
-	if err := c.MarkFlagRequired("for"); err != nil {
-		panic(err) // the flag stands two lines above
-	}
+	c.Flags().BoolVar(&in.Replace, "replace", false, "该单位原来的机器已损坏，移出县级联网 / remove the organisation's dead box from the county")
+	require(c, "for")
 	return c
 }
 
@@ -176,34 +165,26 @@ func joinCommand() *cobra.Command {
 				in.Addresses = ownAddresses(in.Listen)
 			}
 			if err := callCounty(c, dir, "county-join", in,
-				"已加入县级联网；原有记录在后台陆续上报 / the box has joined; earlier records follow in the background"); err != nil {
+				pick("已加入县级联网；原有记录在后台陆续上报", "the box has joined; earlier records follow in the background")); err != nil {
 				return err
 			}
 			if !replace {
-				fmt.Fprintf(c.OutOrStdout(), "下一步 / next: %s\n", commandLine(dir, "county status"))
+				tell(c.OutOrStdout(), "下一步：%s", "next: %s", commandLine(dir, "county status"))
 				return nil
 			}
-			fmt.Fprintf(
-				c.OutOrStdout(),
-				`原机的人员、事项和钥匙正在补收，进度见 / people, matters and keys of the old box are coming, see: fengqiao county status --data %s
-收完后请立即制作本机的密钥封存单，否则不能备份 / then make this box's emergency sheet at once, without it there are no backups: fengqiao new-sheet --data %s
-`,
-				quoted(dir),
-				quoted(dir),
-			)
+			tell(c.OutOrStdout(), "原机的人员、事项和钥匙正在补收，进度见：%s\n收完后请立即制作本机的密钥封存单，否则不能备份：%s",
+				"people, matters and keys of the old box are coming, see: %s\n"+
+					"then make this box's emergency sheet at once, without it there are no backups: %s",
+				commandLine(dir, "county status"), commandLine(dir, "new-sheet"))
 			return nil
 		},
 	}
 	dataFlag(c, &dir)
-	c.Flags().
-		BoolVar(&replace, "replace", false,
-			"用这台新机器接替该单位损坏的机器，会询问县级联网恢复码 / this new box takes the place of the organisation's dead one; asks for the county's recovery code")
-	c.Flags().
-		StringVar(&in.Listen, "listen", "",
-			"供其他机器接入本机的地址和端口，以后要有表决权时写 / address and port where other boxes can dial this one, for one that shall vote")
-	c.Flags().
-		StringSliceVar(&in.Addresses, "address", nil,
-			"它们从哪里找到本机（主机:端口）；不写则用本机的各个地址 / host:port under which they find it; default: this machine's addresses")
+	c.Flags().BoolVar(&replace, "replace", false,
+		"用这台新机器接替该单位损坏的机器，会询问县级联网恢复码 / replace the organisation's dead box; asks for the county's recovery code")
+	c.Flags().StringVar(&in.Listen, "listen", "",
+		"供其他机器接入本机的地址和端口，以后要有表决权时写 / address and port to listen on, if this box is to vote")
+	c.Flags().StringSliceVar(&in.Addresses, "address", nil, addressUsage)
 	return c
 }
 
@@ -216,6 +197,9 @@ func countyStatus() *cobra.Command {
 		Args:  cobra.NoArgs,
 		RunE: func(c *cobra.Command, _ []string) error {
 			return throughDoor(c, dir, func(door *control.Client) error {
+				if asJSON {
+					door.Lang = "" // Programs get the same texts under every locale.
+				}
 				s, err := freshStatus(c.Context(), door, !asJSON)
 				if err != nil {
 					return err
@@ -232,29 +216,26 @@ func countyStatus() *cobra.Command {
 		},
 	}
 	dataFlag(c, &dir)
-	c.Flags().BoolVar(&asJSON, "json", false, "输出 JSON，供程序读取 / for programs")
+	c.Flags().BoolVar(&asJSON, "json", false, "输出 JSON，供程序读取 / print JSON for programs")
 	return c
 }
 
 func printCounty(out io.Writer, s api.County, dir string) error {
 	if !s.Joined {
-		_, err := fmt.Fprintln(out, "本机未加入县级联网 / this box is in no county")
+		tell(out, "本机未加入县级联网", "this box is in no county")
 		printLevel(out, s, dir)
-		return err
+		return nil
 	}
 	fmt.Fprintln(out, s.State)
 	switch {
 	case s.Removed:
-		fmt.Fprintln(
-			out,
-			"可能已有新机接替，本地照常工作。要把这里写下的带回去：在县里用 county token --for 本单位 开入网码，再在本机执行最后一行的命令\n"+
-				"Another box may have taken its place, and it works on alone. To bring back what was written here: "+
-				"make a token at the county (county token --for ORGANISATION), then run the command in the last line here",
-		)
+		tell(out, "可能已有新机接替，本地照常工作。要把这里写下的带回去：在县里用 county token --for 本单位 开入网码，再在本机执行最后一行的命令",
+			"Another box may have taken its place, and it works on alone. To bring back what was written here: "+
+				"make a token at the county (county token --for ORGANISATION), then run the command in the last line here")
 	case s.CutOffSince > 0:
-		fmt.Fprintf(out, "自 %s 起，本地照常工作 / since %s, the box works on\n", clockOf(s.CutOffSince), clockOf(s.CutOffSince))
+		tell(out, "自 %s 起，本地照常工作", "since %s, the box works on", clockOf(s.CutOffSince))
 	case s.Leads != "" && votesMatter(s):
-		fmt.Fprintf(out, "由 %s 牵头 / %s leads\n", s.Leads, s.Leads)
+		tell(out, "由 %s 牵头", "%s leads", s.Leads)
 	}
 	for _, why := range []string{s.Halted, s.Problem} {
 		if why != "" && !s.Well && !s.Removed {
@@ -266,11 +247,11 @@ func printCounty(out io.Writer, s api.County, dir string) error {
 	}
 	fmt.Fprintln(out, s.Waits)
 	if votesMatter(s) {
-		fmt.Fprintf(out, "有表决权的 %d 台，可坏 %d 台 / %d vote, %d of them may fail\n", s.Voters, s.Tolerance, s.Voters, s.Tolerance)
+		tell(out, "有表决权的 %d 台，可坏 %d 台", "%d vote, %d of them may fail", s.Voters, s.Tolerance)
 	}
 	if s.CatchUpSeconds > 0 {
 		left := time.Duration(s.CatchUpSeconds) * time.Second
-		fmt.Fprintf(out, "正在补收，按现在的速度还需约 %s；本地照常工作 / catching up, about %s at this pace; the box works on\n", left, left)
+		tell(out, "正在补收，按现在的速度还需约 %s；本地照常工作", "catching up, about %s at this pace; the box works on", left)
 	}
 	printEarlier(out, s.EarlierCodes)
 	printLevel(out, s, dir)
@@ -295,26 +276,27 @@ func votesMatter(s api.County) bool {
 func roleOf(b api.CountyBox) string {
 	switch {
 	case b.Standing != "active":
-		return "已移除 removed"
+		return pick("已移除", "removed")
 	case b.Leads:
-		return "牵头 leads"
+		return pick("牵头", "leads")
 	case b.Voter:
-		return "表决 votes"
+		return pick("表决", "votes")
 	}
-	return "跟随 follows"
+	return pick("跟随", "follows")
 }
 
 func lineOf(b api.CountyBox) string {
 	if b.Standing != "active" {
-		return "已移除 removed"
+		return pick("已移除", "removed")
 	}
 	if b.Self {
-		return "本机 self"
+		return pick("本机", "self")
 	}
 	if b.SecondInstance > 0 {
-		return "两份在运行 runs twice"
+		return pick("两份在运行", "runs twice")
 	}
-	lines := map[string]string{"direct": "直连 direct", "hub": "经县中心 hub", "none": "不需要 none", "lost": "失联 lost"}
+	lines := map[string]string{"direct": pick("直连", "direct"), "hub": pick("经县中心", "hub"),
+		"none": pick("不需要", "none"), "lost": pick("失联", "lost")}
 	return lines[b.Route]
 }
 
@@ -337,22 +319,22 @@ func countyRemove() *cobra.Command {
 	var in control.Standing
 	c := &cobra.Command{
 		Use:   "remove BOX",
-		Short: "把一台移出县级联网 / take a box out of the county",
+		Short: "把一台移出县级联网 / remove a box from the county",
 		Args:  cobra.ExactArgs(1),
 		RunE: func(c *cobra.Command, args []string) error {
 			in.Box = args[0]
-			return callCounty(c, dir, "county-remove", in, "已移出；它此前写下、尚未上报的仍会作为迟到件收进来 / removed; what it wrote before still comes in, late")
+			return callCounty(c, dir, "county-remove", in, pick("已移出；它此前写下、尚未上报的仍会作为迟到件收进来", "removed; what it wrote before still comes in, late"))
 		},
 	}
 	dataFlag(c, &dir)
-	c.Flags().BoolVar(&in.Revoked, "revoke", false, "因故移出：县里还没有收到的内容一律不算 / for cause: what the county has not seen yet never counts")
+	c.Flags().BoolVar(&in.Revoked, "revoke", false, "因故移出：县里还没有收到的内容一律不算 / also reject whatever the county has not yet received from it")
 	return c
 }
 
 func countyVote(use, short string, votes bool) *cobra.Command {
 	var dir string
 	c := &cobra.Command{Use: use, Short: short, Args: cobra.ExactArgs(1), RunE: func(c *cobra.Command, args []string) error {
-		return callCounty(c, dir, "county-vote", control.Standing{Box: args[0], Votes: votes}, "已办妥 / done")
+		return callCounty(c, dir, "county-vote", control.Standing{Box: args[0], Votes: votes}, pick("已办妥", "done"))
 	}}
 	dataFlag(c, &dir)
 	return c
@@ -365,7 +347,7 @@ func countyTransfer() *cobra.Command {
 		Short: "停机前把牵头交给另一台 / hand the lead to another voter",
 		Args:  cobra.ExactArgs(1),
 		RunE: func(c *cobra.Command, args []string) error {
-			return callCounty(c, dir, "county-transfer", control.Standing{Box: args[0]}, "已交接 / done")
+			return callCounty(c, dir, "county-transfer", control.Standing{Box: args[0]}, pick("已交接", "done"))
 		},
 	}
 	dataFlag(c, &dir)
@@ -382,14 +364,14 @@ func countyLevel() *cobra.Command {
 		RunE: func(c *cobra.Command, args []string) error {
 			n, err := strconv.ParseUint(args[0], 10, 16)
 			if err != nil {
-				return err
+				return errorf("N 应是规则级别的数字，而不是 %q", "N must be the number of a rules level, not %q", args[0])
 			}
 			in.Level = uint16(n)
-			return callCounty(c, dir, "county-level", in, "已启用 / in force")
+			return callCounty(c, dir, "county-level", in, pick("已启用", "in force"))
 		},
 	}
 	dataFlag(c, &dir)
-	c.Flags().BoolVar(&in.Insist, "force", false, "还有机器没有升级，仍然启用 / even if some boxes are not upgraded")
+	c.Flags().BoolVar(&in.Insist, "force", false, "还有机器没有升级，仍然启用 / even if some boxes are not upgraded yet")
 	c.AddCommand(countyLevelPostpone())
 	return c
 }
@@ -398,7 +380,7 @@ func countyLevelPostpone() *cobra.Command {
 	var dir string
 	c := &cobra.Command{
 		Use:   "postpone",
-		Short: "把自动启用推迟一周 / put the automatic raise off by one week",
+		Short: "把自动启用推迟一周 / delay the automatic raise by one week",
 		Args:  cobra.NoArgs,
 		RunE: func(c *cobra.Command, _ []string) error {
 			return throughDoor(c, dir, func(door *control.Client) error {
@@ -424,25 +406,25 @@ func countySeat() *cobra.Command {
 		Args:  cobra.ExactArgs(2),
 		RunE: func(c *cobra.Command, args []string) error {
 			seat := control.Standing{Custodian: args[0], Box: args[1]}
-			const moved = "席位已移交；原机未上报的会作为迟到件出现 / moved; what the old box had not sent comes in late"
+			moved := pick("席位已移交；原机未上报的会作为迟到件出现", "moved; what the old box had not sent comes in late")
 			if err := callCounty(c, dir, "county-seat", seat, moved); err != nil {
 				return err
 			}
-			return awaitServing(c, dir, seat, "该单位的人员和外部系统现在可以使用那台机器 / that box now serves its people and other systems")
+			return awaitServing(c, dir, seat, pick("该单位的人员和外部系统现在可以使用那台机器", "that box now serves its people and other systems"))
 		},
 	}
 	standby := &cobra.Command{
 		Use:   "standby ORGANISATION [BOX]",
-		Short: "指定席位的备用机；不写 BOX 则取消 / name the box that may take a seat when its own is dead",
+		Short: "指定席位的备用机；不写 BOX 则取消 / name the standby box for a seat; without BOX, remove it",
 		Args:  cobra.RangeArgs(1, 2),
 		RunE: func(c *cobra.Command, args []string) error {
 			in := control.Standing{Custodian: args[0]}
 			if len(args) > 1 {
 				in.Box = args[1]
 			}
-			done := "已取消备用机 / the seat has no standby now"
+			done := pick("已取消备用机", "the seat has no standby now")
 			if in.Box != "" {
-				done = "已登记；原机损坏后，在备用机上执行 / noted; when the box is dead, run at the standby:\n  " +
+				done = pick("已登记；原机损坏后，在备用机上执行：\n  ", "noted; when the box is dead, run at the standby:\n  ") +
 					commandLine(packageDir, "county seat move", quoted(in.Custodian), quoted(in.Box))
 			}
 			return callCounty(c, dir, "county-standby", in, done)
@@ -458,20 +440,20 @@ func countySeat() *cobra.Command {
 			}); err != nil {
 				return err
 			}
-			fmt.Fprintln(c.OutOrStdout(), "注意：原机没来得及送到县里的编号，本机会再次使用。那些事项以后送到并被采纳时另行编号，请通知当事人 / "+
+			tell(c.OutOrStdout(), "注意：原机没来得及送到县里的编号，本机会再次使用。那些事项以后送到并被采纳时另行编号，请通知当事人",
 				"note: numbers that the old box gave but never sent to the county are given again here. "+
-				"If those matters arrive and are adopted, they get new numbers; tell their parties")
+					"If those matters arrive and are adopted, they get new numbers; tell their parties")
 			code, err := askCode(c)
 			if err != nil {
 				return err
 			}
-			const wait = "\n请稍候，服务要重新启动并整理数据 / please wait while the service starts again and reads its data"
+			wait := pick("\n请稍候，服务要重新启动并整理数据", "\nplease wait while the service starts again and reads its data")
 			if err := callCounty(c, dir, "county-stand-in", control.Standing{Custodian: args[0], Code: code}, wait); err != nil {
 				return err
 			}
 			return awaitServing(c, dir, control.Standing{Custodian: args[0]},
-				"已接管；该单位的人员和外部系统现在可以使用本机，本机属于别的单位时用“用户名@"+args[0]+"”登录 / taken; "+
-					"this box now serves its people and other systems; on the box of another organisation they sign in as name@"+args[0])
+				say("已接管；该单位的人员和外部系统现在可以使用本机，本机属于别的单位时用“用户名@%s”登录",
+					"taken; this box now serves its people and other systems; on the box of another organisation they sign in as name@%s", args[0]))
 		},
 	}
 	dataFlag(move, &dir)

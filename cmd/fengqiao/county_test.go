@@ -43,7 +43,7 @@ func TestStandInFromTheTerminal(t *testing.T) {
 	divisions := file(t, "d.csv", divisionsCSV)
 	townDir, townBox, _ := newBox(t, divisions)
 	if out, code := tool(t, "county", "create", "--data", townDir, "--listen", "127.0.0.1:0"); code != 1 ||
-		!strings.Contains(out, "县中心的机器") {
+		!strings.Contains(out, "made on the county's own box") {
 		t.Fatalf("a township makes a county: %d %s", code, out)
 	}
 
@@ -67,7 +67,7 @@ func TestStandInFromTheTerminal(t *testing.T) {
 		return typed(t, sheets[0][1]+"\n"+sheets[2][1]+"\n", "county", "seat", "take", town, "--data", dir)
 	}
 	for end := time.Now().Add(time.Minute); ; time.Sleep(100 * time.Millisecond) {
-		if out, _ := take(); strings.Contains(out, "还在线") {
+		if out, _ := take(); strings.Contains(out, "box is connected") {
 			break // it has the keys, and the box lives
 		} else if time.Now().After(end) {
 			t.Fatal(out)
@@ -75,7 +75,7 @@ func TestStandInFromTheTerminal(t *testing.T) {
 	}
 	townBox.stop(syscall.SIGKILL)
 	out, err := take()
-	if err != nil || !strings.Contains(out, "已接管") || strings.Contains(out, sheets[0][1]) || strings.Contains(out, "in=") {
+	if err != nil || !strings.Contains(out, "taken; ") || strings.Contains(out, sheets[0][1]) || strings.Contains(out, "in=") {
 		t.Fatalf("%v %s", err, out)
 	}
 	var session any
@@ -84,7 +84,7 @@ func TestStandInFromTheTerminal(t *testing.T) {
 		t.Fatalf("the township's people are not served at once: %d %v", status, session)
 	}
 	if out := mustTool(t, "county", "status", "--data", dir); !strings.Contains(out, town) ||
-		!strings.Contains(out, "级规则") || regexp.MustCompile("表决|牵头|启用").MatchString(out) {
+		!strings.Contains(out, "rules level") || regexp.MustCompile("vote|leads|raise").MatchString(out) {
 		t.Errorf("the status of a new county: %s", out)
 	}
 }

@@ -27,11 +27,11 @@ func demoCommand() *cobra.Command {
 	var every time.Duration
 	c := &cobra.Command{
 		Use:   "demo",
-		Short: "演示乡镇 / a demo township, synthetic data",
+		Short: "演示乡镇 / run a demo township with synthetic data",
 		Args:  cobra.NoArgs,
 		RunE: func(c *cobra.Command, _ []string) error {
 			tuneRuntime(leastThreads, memoryLimit)
-			progress := func(stage string) { fmt.Fprintln(c.OutOrStdout(), "  …", stage) }
+			progress := func(stage string) { fmt.Fprintln(c.OutOrStdout(), "  …", half(stage, language)) }
 			logins, err := seeded(c.Context(), dir, demoTownship, every > 0, progress)
 			if err != nil {
 				return err
@@ -68,9 +68,9 @@ func demoCommand() *cobra.Command {
 		},
 	}
 	dataFlag(c, &dir)
-	needsData(c)
-	c.Flags().StringVar(&listen, "listen", "127.0.0.1:8080", "网页的监听地址和端口 / address to answer on")
-	c.Flags().StringVar(&ready, "once-ready-file", "", "就绪后把地址和账号写入这个 JSON 文件 / write address and logins here as JSON when ready")
+	require(c, "data")
+	c.Flags().StringVar(&listen, "listen", "127.0.0.1:8080", "网页的监听地址和端口 / address and port of the pages")
+	c.Flags().StringVar(&ready, "once-ready-file", "", "就绪后把地址和账号写入这个 JSON 文件 / JSON file to write the address and logins to when ready")
 	everyFlag(c, &every)
 	return c
 }
@@ -78,7 +78,7 @@ func demoCommand() *cobra.Command {
 // everyFlag lets tests have a township in which only they report.
 func everyFlag(c *cobra.Command, every *time.Duration) {
 	c.Flags().DurationVar(every, "every", trickleEvery, "每隔多久自动报入一件事；0 供测试用：不报事、不备份，只生成少量历史 / "+
-		"how often a township reports something by itself; 0, for tests: never, with a short history and no backups")
+		"time between automatic reports; 0, for tests, means none, a short history and no backups")
 }
 
 // demoTownship is the box of "demo", and the first township of "demo-county".
@@ -109,29 +109,18 @@ func writeJSON(path string, v any) error {
 }
 
 func welcome(out io.Writer, url, wall, box, public string, logins []demo.Login) {
-	fmt.Fprintf(out, "\nFengqiao 枫桥 %s — 演示数据，全部虚构 / demonstration, all data synthetic\n\n", version)
-	fmt.Fprintf(
-		out,
-		"  工作台 console  %s/app\n"+
-			"  大屏   wall     %s\n"+
-			"  手机   phone    %s/m\n  命令行 terminal fengqiao … --data %s\n\n",
-		url,
-		url+wall,
-		url,
-		box,
-	)
+	tell(out, "\n枫桥 %s — 演示数据，全部虚构\n", "\nFengqiao %s — demonstration, all data synthetic\n", version)
+	tell(out, "  工作台  %s/app\n  大屏    %[1]s%s\n  手机    %[1]s/m\n  命令行  fengqiao … --data %[3]s\n",
+		"  console   %s/app\n  wall      %[1]s%s\n  phone     %[1]s/m\n  terminal  fengqiao … --data %[3]s\n", url, wall, box)
 	if public != "" {
-		fmt.Fprintf(out, "  群众窗口 public window  %s\n\n", public)
+		tell(out, "  群众窗口  %s\n", "  portal    %s\n", public)
 	}
 	for _, l := range logins {
-		fmt.Fprintf(
-			out,
-			"  %-10s %-14s %s%s\n",
-			l.Username,
-			l.Password,
-			l.Title,
-			map[bool]string{true: "（手机 phone）", false: ""}[l.Page == "/m"],
-		)
+		device := ""
+		if l.Page == "/m" {
+			device = pick("（手机）", " (phone)")
+		}
+		fmt.Fprintf(out, "  %-10s %-14s %s%s\n", l.Username, l.Password, l.Title, device)
 	}
 	fmt.Fprintln(out)
 }

@@ -5,6 +5,7 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
+	"io"
 	"io/fs"
 	"net"
 	"net/http"
@@ -88,7 +89,7 @@ func demoCountyCommand() *cobra.Command {
 	var every time.Duration
 	c := &cobra.Command{
 		Use:   "demo-county",
-		Short: "演示县：县中心和四个乡镇 / a demo county of five boxes, synthetic data",
+		Short: "演示县：县中心和四个乡镇 / run a demo county of five boxes with synthetic data",
 		Args:  cobra.NoArgs,
 		RunE: func(c *cobra.Command, _ []string) error {
 			start, err := listenForPage(page, c.Flags().Changed("page"))
@@ -101,11 +102,10 @@ func demoCountyCommand() *cobra.Command {
 		},
 	}
 	dataFlag(c, &dir)
-	needsData(c)
-	c.Flags().
-		StringVar(&listen, "listen", "127.0.0.1:8080", "第一台的地址；其余依次用后面的本机回环地址，其他地址则用后面的端口 / "+
-			"address of the first box; the others follow on the next loopback addresses, elsewhere on the next ports")
-	c.Flags().StringVar(&page, "page", "127.0.0.1:8079", "切断、恢复线路的页面地址 / address of the page where lines are cut and healed")
+	require(c, "data")
+	c.Flags().StringVar(&listen, "listen", "127.0.0.1:8080", "第一台的地址；其余依次用后面的本机回环地址，其他地址则用后面的端口 / "+
+		"address of the first box; the others take the next loopback addresses, or else the next ports")
+	c.Flags().StringVar(&page, "page", "127.0.0.1:8079", "起始页的地址 / address of the start page")
 	everyFlag(c, &every)
 	return c
 }
@@ -123,14 +123,12 @@ func listenForPage(address string, chosen bool) (net.Listener, error) {
 type demoCounty struct {
 	demoProgress
 	dir   string
-	out   interface{ Write([]byte) (int, error) }
+	out   io.Writer
 	every time.Duration // how often a township reports something
-	url   string        // of the window for the public
+	url   string        // of the portal
 	boxes []*demoBox    // the county's first
 	work  sync.WaitGroup
 }
-
-func (d *demoCounty) say(format string, args ...any) { fmt.Fprintf(d.out, format, args...) }
 
 // run serves the start page at once, starts the boxes behind it, and closes them when ctx ends.
 func (d *demoCounty) run(ctx context.Context, page net.Listener, listen string) error {
@@ -140,7 +138,7 @@ func (d *demoCounty) run(ctx context.Context, page net.Listener, listen string) 
 	served := make(chan error, 1)
 	go func() { served <- server.Serve(page) }()
 	address := reachable(page.Addr().String())
-	d.say("\n  正在准备，起始页已可打开 / preparing; the start page is open   http://%s\n\n", address)
+	tell(d.out, "\n  正在准备，起始页已可打开   http://%s\n", "\n  preparing; the start page is open   http://%s\n", address)
 	err := d.start(life, listen)
 	if err == nil {
 		d.welcome(address)
@@ -149,7 +147,7 @@ func (d *demoCounty) run(ctx context.Context, page net.Listener, listen string) 
 		case <-ctx.Done():
 		}
 	} else if ctx.Err() != nil {
-		d.say("已中断，下次启动时继续 / interrupted; the next start goes on\n")
+		tell(d.out, "已中断，下次启动时继续", "interrupted; the next start goes on")
 		err = nil
 	}
 	end()
@@ -222,7 +220,7 @@ func (d *demoCounty) openAll(ctx context.Context, listen string) (err error) {
 
 // announce tells the terminal and the start page what the visitor is waiting for.
 func (d *demoCounty) announce(zh, en string) {
-	d.say("  … %s / %s\n", zh, en)
+	fmt.Fprintln(d.out, "  …", pick(zh, en))
 	d.reach(false, zh, en)
 }
 
@@ -268,7 +266,7 @@ func (d *demoCounty) open(ctx context.Context, b *demoBox, l net.Listener) (err 
 	b.reporter = demo.NewReporter(ctx, b.node.Box)
 	d.work.Go(func() {
 		if err := b.node.Serve(ctx, l); err != nil {
-			d.say("%s: %s\n", b.Name, sentence(err))
+			fmt.Fprintf(d.out, "%s: %s\n", b.Name, sentence(err))
 		}
 	})
 	return nil
@@ -363,22 +361,22 @@ func (d *demoCounty) close() error {
 }
 
 func (d *demoCounty) welcome(page string) {
-	d.say("\nFengqiao 枫桥 %s — 演示县，全部虚构 / demonstration county, all data synthetic\n\n", version)
-	d.say("  从这里开始 / begin here   http://%s\n\n", page)
+	tell(d.out, "\n枫桥 %s — 演示县，全部虚构\n", "\nFengqiao %s — demonstration county, all data synthetic\n", version)
+	tell(d.out, "  从这里开始   http://%s\n", "  begin here   http://%s\n", page)
 	for _, b := range d.boxes {
-		d.say("  %-8s %s/app   %s/m   %s%s\n", b.Name, b.URL, b.URL, b.URL, b.Wall)
+		fmt.Fprintf(d.out, "  %-8s %s/app   %s/m   %s%s\n", b.Name, b.URL, b.URL, b.URL, b.Wall)
 	}
 	if d.url != "" {
-		d.say("\n  群众窗口 / public window   %s\n", d.url)
+		tell(d.out, "\n  群众窗口   %s", "\n  portal   %s", d.url)
 	}
-	d.say("\n  密码均为 / every password: %s\n", demo.Password)
+	tell(d.out, "\n  密码均为：%s", "\n  every password: %s", demo.Password)
 	for _, b := range d.boxes[:2] {
-		d.say("\n  %s\n", b.Name)
+		fmt.Fprintf(d.out, "\n  %s\n", b.Name)
 		for _, l := range b.Logins {
-			d.say("  %-10s %s\n", l.Username, l.Title)
+			fmt.Fprintf(d.out, "  %-10s %s\n", l.Username, l.Title)
 		}
 	}
-	d.say("\n")
+	fmt.Fprintln(d.out)
 }
 
 // seededBy makes a box once; later starts find it and its logins.

@@ -18,6 +18,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/api"
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/service"
+	"github.com/fengqiao/fengqiao/node/unstable/control"
 	"github.com/fengqiao/fengqiao/node/unstable/demo"
 )
 
@@ -56,7 +57,7 @@ func (d *demoCounty) states(ctx context.Context) []boxState {
 			s.Matters, err = d.matters(ctx, b)
 		}
 		if err != nil {
-			s.Error = sentence(err)
+			s.Error = control.Explain(err).Error()
 		}
 		s.Same = bytes.Equal(first, base) && s.Waits == 0
 		out[i] = s
@@ -208,7 +209,7 @@ func (d *demoCounty) at(do func(context.Context, *demoBox) error) http.HandlerFu
 				continue
 			}
 			if err := do(r.Context(), b); err != nil {
-				http.Error(w, sentence(err), http.StatusConflict)
+				http.Error(w, control.Explain(err).Error(), http.StatusConflict)
 			}
 			return
 		}

@@ -3,7 +3,6 @@ package main
 import (
 	"context"
 	"errors"
-	"fmt"
 	"net"
 	"os"
 	"path/filepath"
@@ -13,7 +12,7 @@ import (
 	"github.com/fengqiao/fengqiao/node"
 )
 
-// windowPorts is how far behind the port of its first box the window of a
+// windowPorts is how far behind the port of its first box the portal of a
 // demonstration listens.
 const windowPorts = 5
 
@@ -21,7 +20,7 @@ const windowPorts = 5
 // If that fails, it says why and the demo goes on without. A demo on port 0 has no portal.
 func demoWindow(ctx context.Context, dir, listen string, nodes ...*node.Node) string {
 	closed := func(err error) {
-		fmt.Fprintln(os.Stderr, "fengqiao: demo: 群众窗口没有打开 / the window for the public is not open:", sentence(err))
+		tell(os.Stderr, "fengqiao: demo: 群众窗口没有打开：%s", "fengqiao: demo: the portal is not open: %s", sentence(err))
 	}
 	first, err := net.ResolveTCPAddr("tcp", listen)
 	if err == nil && first.Port == 0 {

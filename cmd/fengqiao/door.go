@@ -14,7 +14,7 @@ import (
 // throughDoor uses the running box in dir; when none runs it is opened for
 // the call, so that there is one way for both.
 func throughDoor(c *cobra.Command, dir string, f func(*control.Client) error) (err error) {
-	door, err := control.Dial(dir)
+	door, err := dial(dir)
 	if errors.Is(err, control.ErrClosed) {
 		if err := ownDirectory(dir); err != nil {
 			return err
@@ -24,7 +24,7 @@ func throughDoor(c *cobra.Command, dir string, f func(*control.Client) error) (e
 			return oursToOpen(dir, oerr)
 		}
 		defer func() { err = errors.Join(err, closeDoor()) }()
-		door, err = control.Dial(dir)
+		door, err = dial(dir)
 	}
 	if err != nil {
 		return err
@@ -32,7 +32,7 @@ func throughDoor(c *cobra.Command, dir string, f func(*control.Client) error) (e
 	door.Progress = func(p control.Progress) {
 		line := ""
 		if p.Stage != "" {
-			line = fmt.Sprintf("%s %d", p.Stage, p.Done)
+			line = fmt.Sprintf("%s %d", stageName(p.Stage), p.Done)
 		}
 		if p.Total > 0 {
 			line += fmt.Sprintf("/%d", p.Total)

@@ -29,8 +29,8 @@ var drillTemplate = template.Must(
 func drillCommand() *cobra.Command {
 	var dir, report string
 	var in control.Drill
-	c := &cobra.Command{Use: "drill BOX", Short: "断网演练：让一个乡镇按计划断开，到时自动恢复，并出报告 / a planned outage of one township, with a report",
-		Long: "在持有县席位的一台上执行。该乡镇的机器在演练期间不接县中心，其他一切照常；到时自动恢复，重启或在该机上执行 drill end 也会立即恢复。\n" +
+	c := &cobra.Command{Use: "drill BOX", Short: "断网演练：让一个乡镇按计划断开，到时自动恢复，并出报告 / take one township offline for a set time, and report",
+		Long: "在持有县席位的一台上执行。该乡镇的机器在演练期间不接县中心，其他一切照常；到时自动恢复，重启或在该机上执行 drill end 也会立即恢复。 / " +
 			"Use it on the box that holds the county's seat. The township's box keeps off the county's lines and works on; " +
 			"it comes back by itself, at once after a restart or after 'drill end' there.",
 		Args: cobra.ExactArgs(1), RunE: func(c *cobra.Command, args []string) error {
@@ -47,15 +47,14 @@ func drillCommand() *cobra.Command {
 				return err
 			}
 			if !d.Passed() {
-				return errors.New("演练没有达到预期，见报告 / the drill did not show what it should, see the report")
+				return errorf("演练没有达到预期，见报告", "the drill did not show what it should, see the report")
 			}
 			return nil
 		}}
 	dataFlag(c, &dir)
 	c.Flags().DurationVar(&in.Length, "for", 30*time.Minute, "断网多久 / how long the line is down")
-	c.Flags().
-		StringVar(&report, "report", "",
-			"报告写入哪个文件：.html 供打印签字，.json 供程序读取 / file for the report: .html to print and sign, .json for programs")
+	c.Flags().StringVar(&report, "report", "",
+		"报告写入哪个文件：.html 供打印签字，.json 供程序读取 / file for the report: .html to print and sign, .json for programs")
 	c.AddCommand(drillEnd())
 	return c
 }
@@ -67,7 +66,7 @@ func drillEnd() *cobra.Command {
 		Short: "在演练的这台上提前恢复线路 / end the drill early on this box",
 		Args:  cobra.NoArgs,
 		RunE: func(c *cobra.Command, _ []string) error {
-			return callCounty(c, dir, "county-drill-end", struct{}{}, "线路已恢复 / the line is back")
+			return callCounty(c, dir, "county-drill-end", struct{}{}, pick("线路已恢复", "the line is back"))
 		},
 	}
 	dataFlag(c, &dir)
@@ -81,10 +80,10 @@ func showDrill(out io.Writer, p control.Progress) {
 	}
 	passed := time.Duration(p.Done) * time.Second
 	if p.Stage == control.DrillBack {
-		fmt.Fprintf(out, "\r线路已恢复，正在核对两边 %s / the line is back, both sides are compared   ", passed)
+		fmt.Fprint(out, say("\r线路已恢复，正在核对两边 %s   ", "\rthe line is back, both sides are compared %s   ", passed))
 		return
 	}
-	fmt.Fprintf(out, "\r已断网 %s，共 %s / the line is down   ", passed, time.Duration(p.Total)*time.Second)
+	fmt.Fprint(out, say("\r已断网 %s，共 %s   ", "\rthe line is down for %s of %s   ", passed, time.Duration(p.Total)*time.Second))
 }
 
 // fileDrill writes the report that is filed, by the ending of its name.
@@ -106,28 +105,28 @@ func fileDrill(path string, d api.CountyDrill) (err error) {
 }
 
 func printDrill(out io.Writer, d api.CountyDrill) error {
-	verdict := "通过 / passed"
+	verdict := pick("通过", "passed")
 	if !d.Passed() {
-		verdict = "未通过 / not passed"
+		verdict = pick("未通过", "not passed")
 	}
 	w := tabwriter.NewWriter(out, 0, 4, 2, ' ', 0)
-	fmt.Fprintf(w, "断网演练 drill\t%s %s → %s %s\n", d.County, reportTime(d.Begun), d.OrganisationName, verdict)
-	fmt.Fprintf(w, "计划 planned\t%s\n实际断网 away\t%s\n", reportLength(d.Planned), reportLength(d.Away))
+	tell(w, "断网演练\t%s %s → %s %s", "drill\t%s %s → %s %s", d.County, reportTime(d.Begun), d.OrganisationName, verdict)
+	tell(w, "计划\t%s\n实际断网\t%s", "planned\t%s\naway\t%s", reportLength(d.Planned), reportLength(d.Away))
 	if d.Restarted {
-		fmt.Fprintln(w, "说明 note\t该机在演练中重启，线路随之恢复，没有它的数字 / the box was restarted meanwhile, which ended the drill; it has no figures")
+		tell(w, "说明\t该机在演练中重启，线路随之恢复，没有它的数字", "note\tthe box was restarted meanwhile, which ended the drill; it has no figures")
 	}
 	if d.ByHand {
-		fmt.Fprintln(w, "说明 note\t在该机上提前结束 / ended at the box before its time")
+		tell(w, "说明\t在该机上提前结束", "note\tended at the box before its time")
 	}
-	fmt.Fprintf(w, "乡镇照常写入 written there meanwhile\t%d\n", d.Said)
+	tell(w, "乡镇照常写入\t%d", "written there meanwhile\t%d", d.Said)
 	for _, r := range drillRows(d) {
-		fmt.Fprintf(w, "  %s\t%d 项待送 wait / 县里新增 %d agreed\n", r.At, r.Waited, r.Agreed)
+		tell(w, "  %s\t%d 项待送，县里新增 %d 项", "  %s\t%d wait, %d agreed", r.At, r.Waited, r.Agreed)
 	}
 	if d.Place > 0 {
-		fmt.Fprintf(w, "恢复后两边一致 equal after\t%s，第 %d 位 at %d，%.16s\n", reportLength(d.Equal), d.Place, d.Place, d.Base)
+		tell(w, "恢复后两边一致\t%s，第 %d 位，%.16s", "equal after\t%s, at %d, %.16s", reportLength(d.Equal), d.Place, d.Base)
 	}
 	if d.Problem != "" {
-		fmt.Fprintf(w, "问题 problem\t%s\n", d.Problem)
+		tell(w, "问题\t%s", "problem\t%s", half(d.Problem, language))
 	}
 	return w.Flush()
 }

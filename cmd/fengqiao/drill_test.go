@@ -44,10 +44,13 @@ func TestDrillReport(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	for _, want := range []string{"枫桥镇", "30m0s", "通过", "31", "2.4s", "5m0s"} {
+	for _, want := range []string{"枫桥镇", "30m0s", "31", "2.4s", "5m0s"} {
 		if !strings.Contains(text.String(), want) || !strings.Contains(string(html), want) {
 			t.Errorf("%q is missing in\n%s\n%s", want, text.String(), html)
 		}
+	}
+	if !strings.Contains(text.String(), "枫桥镇 passed") || !strings.Contains(string(html), "通过") {
+		t.Errorf("the verdict is missing in\n%s\n%s", text.String(), html)
 	}
 	if !strings.Contains(string(html), "c0ffee&lt;") {
 		t.Error("what boxes say is not escaped")

@@ -43,18 +43,18 @@ func printLevel(out io.Writer, s api.County, dir string) {
 	if s.Level == 0 { // A newcomer has not read the level yet.
 		return
 	}
-	fmt.Fprintf(out, "现用第 %d 级规则 / rules level %d is in force\n", s.Level, s.Level)
+	tell(out, "现用第 %d 级规则", "rules level %d is in force", s.Level)
 	if plan := s.LevelPlan; plan != nil {
 		fmt.Fprintln(out, plan.Text)
 		for _, wait := range plan.Waits {
 			fmt.Fprintln(out, "  "+wait.Text)
 		}
 		if plan.MayPostpone {
-			fmt.Fprintln(out, "推迟一周 / to put it off by a week:", commandLine(dir, "county level postpone"))
+			tell(out, "推迟一周：%s", "to put it off by a week: %s", commandLine(dir, "county level postpone"))
 		}
 	}
 	if s.NextLevel != 0 {
-		fmt.Fprintln(out, "现在启用，此后不能退回旧版本 / to raise it now, after which no upgrade can be taken back:",
+		tell(out, "现在启用，此后不能退回旧版本：%s", "to raise it now, after which no upgrade can be taken back: %s",
 			commandLine(dir, "county level", fmt.Sprint(s.NextLevel)))
 	}
 }
@@ -68,9 +68,8 @@ func printBoxes(out io.Writer, s api.County) error {
 		}
 		return ""
 	}
-	fmt.Fprintln(w, "单位 organisation\t箱号 box\t"+part("身份 part")+
-		"线路 line\t最近听到 heard\t往返 trip\t时差 clock\t证书至 certificate\t版本 release\t"+
-		"磁盘可用 disk free\t上次备份 last backup\t待送/待收 out/in\t截至 as of")
+	tell(w, "单位\t箱号\t%s线路\t最近听到\t往返\t时差\t证书至\t版本\t磁盘可用\t上次备份\t待送/待收\t截至",
+		"organisation\tbox\t%sline\theard\ttrip\tclock\tcertificate\trelease\tdisk free\tlast backup\tout/in\tas of", part(pick("身份", "part")))
 	for _, b := range s.Boxes {
 		disk, backedUp, waits, asOf := "—", "—", "—", "—"
 		if v := b.Vitals; v != nil {
@@ -120,12 +119,12 @@ func supportCommand() *cobra.Command {
 				if err := backup.Save(to, func(w io.Writer) error { return door.Fetch(c.Context(), "support-bundle", of, w) }); err != nil {
 					return err
 				}
-				fmt.Fprintf(c.OutOrStdout(), "已写好，请交给技术员 / written, give it to your technician: %s\n", to)
+				tell(c.OutOrStdout(), "已写好，请交给技术员：%s", "written, give it to your technician: %s", to)
 				return nil
 			})
 		},
 	}
 	dataFlag(c, &dir)
-	c.Flags().StringVar(&to, "to", ".", "写到哪个目录或文件 / directory or file")
+	c.Flags().StringVar(&to, "to", ".", "写到哪个目录或文件 / directory or file to write")
 	return c
 }

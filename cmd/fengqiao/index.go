@@ -25,9 +25,9 @@ func indexCommand() *cobra.Command {
 				if err := door.Call(c.Context(), "index-status", struct{}{}, nil, &s); err != nil {
 					return err
 				}
-				fmt.Fprintf(c.OutOrStdout(), "可检索 / documents: %d\n已更新到操作 / up to operation: %d\n", s.Documents, s.IndexedTo)
+				tell(c.OutOrStdout(), "可检索：%d\n已更新到操作：%d", "documents: %d\nup to operation: %d", s.Documents, s.IndexedTo)
 				if s.Rebuilding || s.Renewing {
-					fmt.Fprintf(c.OutOrStdout(), "重建中 / rebuilding: %d %%\n", s.Percent)
+					tell(c.OutOrStdout(), "重建中：%d %%", "rebuilding: %d %%", s.Percent)
 				}
 				if s.LastError != "" {
 					fmt.Fprintf(c.OutOrStdout(), "[-] %s\n", s.LastError)
@@ -45,7 +45,7 @@ func indexCommand() *cobra.Command {
 				if err := door.Call(c.Context(), "index-check", struct{}{}, nil, &struct{}{}); err != nil {
 					return err
 				}
-				fmt.Fprintln(c.OutOrStdout(), "[+] 索引完好 / the index is whole")
+				tell(c.OutOrStdout(), "[+] 索引完好", "[+] the index is whole")
 				return nil
 			})
 		},
@@ -55,24 +55,24 @@ func indexCommand() *cobra.Command {
 		Short: "重建；运行中也可以，期间照常检索 / rebuild the search index, also while the box runs",
 		Args:  cobra.NoArgs,
 		RunE: func(c *cobra.Command, _ []string) error {
-			door, err := control.Dial(dir)
+			door, err := dial(dir)
 			if err == nil {
 				if err := door.Call(c.Context(), "index-rebuild", struct{}{}, nil, &struct{}{}); err != nil {
 					return err
 				}
-				fmt.Fprintln(c.OutOrStdout(), "[+] 已开始重建，进度见 / begun, see: fengqiao index status --data "+dir)
+				tell(c.OutOrStdout(), "[+] 已开始重建，进度见：%s", "[+] begun, see: %s", commandLine(dir, "index status"))
 				return nil
 			}
 			if !errors.Is(err, control.ErrClosed) {
 				return err
 			}
 			err = node.Reindex(c.Context(), dir, func(percent int) {
-				fmt.Fprintf(c.ErrOrStderr(), "\r索引重建中 / rebuilding %d %%", percent)
+				fmt.Fprint(c.ErrOrStderr(), say("\r索引重建中 %d %%", "\rrebuilding %d %%", percent))
 			})
 			if err != nil {
 				return err
 			}
-			fmt.Fprintln(c.OutOrStdout(), "\n[+] 索引已重建 / the index is built again")
+			tell(c.OutOrStdout(), "\n[+] 索引已重建", "\n[+] the index is built again")
 			return nil
 		},
 	}
@@ -101,22 +101,22 @@ func searchCommand() *cobra.Command {
 					fmt.Fprintf(out, "%s  %s  %s\n", h.Row.Number, h.Row.StateTitle, h.Row.Heading)
 					for _, s := range h.Snippets {
 						if s.Scan != nil {
-							s.Field += fmt.Sprintf("（第 %d 页，机器识别 / page %[1]d, machine-read）", s.Scan.Page)
+							s.Field += say("（第 %d 页，机器识别）", " (page %d, machine-read)", s.Scan.Page)
 						}
-						fmt.Fprintf(out, "    %s：%s\n", s.Field, strings.Join(strings.Fields(s.Text), " "))
+						tell(out, "    %s：%s", "    %s: %s", s.Field, strings.Join(strings.Fields(s.Text), " "))
 					}
 				}
 				alike := ""
 				if found.Alike {
-					alike = "（相近 / alike）"
+					alike = pick("（相近）", " (alike)")
 				}
-				fmt.Fprintf(out, "共 / total %d%s，%d ms\n", found.Total, alike, found.TookMS)
+				tell(out, "共 %d%s，%d ms", "total %d%s, %d ms", found.Total, alike, found.TookMS)
 				return nil
 			})
 		},
 	}
 	dataFlag(c, &dir)
-	c.Flags().StringVar(&user, "user", "", "以谁的权限检索（账号）/ whose rights count (account)")
-	cobra.CheckErr(c.MarkFlagRequired("user"))
+	c.Flags().StringVar(&user, "user", "", "以谁的权限检索（账号） / account whose rights apply")
+	require(c, "user")
 	return c
 }

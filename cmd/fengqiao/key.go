@@ -4,7 +4,6 @@ import (
 	"bytes"
 	"context"
 	"errors"
-	"fmt"
 	"io"
 	"io/fs"
 	"os"
@@ -31,7 +30,7 @@ func keyCommand() *cobra.Command {
 	}{
 		{"show", "显示位置 / show where the storage key is kept", 0, showKey},
 		{"move [PLACE]", "换一把新密钥，放到 machine（缺省）或一个目录；inside 表示放回数据目录 / " +
-			"make a new one in \"machine\" (the default) or in a directory; \"inside\" puts the keys back", 1, moveKey},
+			"replace the storage key; PLACE is machine (the default), a directory, or inside (the data directory)", 1, moveKey},
 		{"recover [PLACE]", "密钥丢失时，凭密钥封存单换一把新的 / replace a lost storage key, with the emergency sheet", 1, recoverKey},
 		{"load", "开机后解开 systemd 凭据；由 systemd 执行 / decrypt the systemd credential after a boot; systemd runs this", 0, loadKey},
 	} {
@@ -57,7 +56,7 @@ func showKey(c *cobra.Command, dir, _ string) error {
 		return err
 	}
 	if err := id.CheckKey(); err != nil {
-		return fmt.Errorf("重启后将找不到密钥，请现在执行 fengqiao key move / a reboot would lose the key, so run fengqiao key move now: %w", err)
+		return errorf("重启后将找不到密钥，请现在执行 fengqiao key move：%w", "a reboot would lose the key, so run fengqiao key move now: %w", err)
 	}
 	return printStrayKeys(c.OutOrStdout(), dir, place)
 }
@@ -65,15 +64,15 @@ func showKey(c *cobra.Command, dir, _ string) error {
 func printPlace(out io.Writer, p identity.Place) {
 	switch p.Kind {
 	case "":
-		fmt.Fprintln(out, "密钥在数据目录里，复制了目录就能读出全部内容 / the keys lie in the data directory, so a copy of it reveals everything")
+		tell(out, "密钥在数据目录里，复制了目录就能读出全部内容", "the keys lie in the data directory, so a copy of it reveals everything")
 	case identity.InTPM:
-		fmt.Fprintln(out, "存储密钥：systemd 凭据，由本机的 TPM 保护 / storage key: a systemd credential, bound to this machine's TPM:", p.Credential)
+		tell(out, "存储密钥：systemd 凭据，由本机的 TPM 保护：%s", "storage key: a systemd credential, bound to this machine's TPM: %s", p.Credential)
 	case identity.InHost:
-		fmt.Fprintln(out, "存储密钥：systemd 凭据，没有用 TPM，复制整块系统盘就能得到 / "+
-			"storage key: a systemd credential without a TPM, which a copy of the whole system disk reveals:", p.Credential)
+		tell(out, "存储密钥：systemd 凭据，没有用 TPM，复制整块系统盘就能得到：%s",
+			"storage key: a systemd credential without a TPM, which a copy of the whole system disk reveals: %s", p.Credential)
 	default:
-		fmt.Fprintln(out, "存储密钥：文件，复制它所在的盘就能得到 / storage key: a file, which a copy of its drive reveals:", p.Path)
-		fmt.Fprintln(out, "没有这个文件，数据目录只能凭密钥封存单打开 / without this file, only the emergency sheet opens the data directory")
+		tell(out, "存储密钥：文件，复制它所在的盘就能得到：%s", "storage key: a file, which a copy of its drive reveals: %s", p.Path)
+		tell(out, "没有这个文件，数据目录只能凭密钥封存单打开", "without this file, only the emergency sheet opens the data directory")
 	}
 }
 
@@ -82,7 +81,7 @@ func moveKey(c *cobra.Command, dir, place string) error {
 	if err != nil {
 		return asRoot(err)
 	}
-	if _, err := control.Dial(dir); errors.Is(err, control.ErrClosed) { // A running box has its key in memory.
+	if _, err := dial(dir); errors.Is(err, control.ErrClosed) { // A running box has its key in memory.
 		if _, err := identity.Load(identityDir(dir)); err != nil {
 			return err
 		}
@@ -107,10 +106,10 @@ func moveKey(c *cobra.Command, dir, place string) error {
 		if old == "" {
 			old = from.Path
 		}
-		fmt.Fprintln(out, "旧密钥只能打开以前复制的目录，可以删除 / the old key opens only earlier copies of the directory, and may be deleted:", old)
+		tell(out, "旧密钥只能打开以前复制的目录，可以删除：%s", "the old key opens only earlier copies of the directory, and may be deleted: %s", old)
 	}
 	if to.Outside() {
-		fmt.Fprintln(out, "它丢失后只能靠密钥封存单，请核对封存单 / if it is lost, only the emergency sheet helps; prove the sheet: "+
+		tell(out, "它丢失后只能靠密钥封存单，请核对封存单：%s", "if it is lost, only the emergency sheet helps; prove the sheet: %s",
 			"fengqiao backup verify FILE")
 	}
 	return printStrayKeys(out, dir, to)
@@ -121,11 +120,11 @@ func callMove(c *cobra.Command, dir string, move control.KeyMove) error {
 }
 
 func recoverKey(c *cobra.Command, dir, place string) error {
-	if _, err := control.Dial(dir); err == nil {
-		return errors.New("本机正在运行，不需要密钥封存单：请执行 fengqiao key move / the box is running and needs no sheet: run fengqiao key move")
+	if _, err := dial(dir); err == nil {
+		return errorf("本机正在运行，不需要密钥封存单：请执行 fengqiao key move", "the box is running and needs no sheet: run fengqiao key move")
 	}
 	if _, err := identity.Load(identityDir(dir)); err == nil {
-		return errors.New("密钥没有丢失；要换位置请执行 fengqiao key move / the key is not lost: fengqiao key move gives it another place")
+		return errorf("密钥没有丢失；要换位置请执行 fengqiao key move", "the key is not lost: fengqiao key move gives it another place")
 	} else if lost, ok := errors.AsType[*identity.KeyError](err); !ok || !lost.HasSheet {
 		return asRoot(err)
 	}
@@ -135,7 +134,7 @@ func recoverKey(c *cobra.Command, dir, place string) error {
 	}
 	id, err := identity.LoadWithSheet(identityDir(dir), backup.Normalise(secret))
 	if errors.Is(err, identity.ErrOtherSheet) {
-		return errors.New("密钥不对：请逐组核对，并确认是本机最新的一张密钥封存单 / the key does not fit: compare each group, and use this box's newest sheet")
+		return errorf("密钥不对：请逐组核对，并确认是本机最新的一张密钥封存单", "the key does not fit: compare each group, and use this box's newest sheet")
 	}
 	if err != nil {
 		return err
@@ -160,14 +159,14 @@ func recoverKey(c *cobra.Command, dir, place string) error {
 		time.Sleep(time.Second)
 	}
 	if err != nil {
-		return fmt.Errorf("密钥已换好，但没能记入审计 / the key is replaced, but the audit has no entry: %s", sentence(err))
+		return errorf("密钥已换好，但没能记入审计：%s", "the key is replaced, but the audit has no entry: %s", sentence(err))
 	}
 	start := serveLine(dir)
 	if isPackageDir(dir) {
 		start = "systemctl start fengqiao"
 	}
-	fmt.Fprintf(c.OutOrStdout(), "本机可以启动了 / the box can start again: %s\n"+
-		"封存单已经拆开，请随后换一张 / the sheet was unsealed, so then replace it: %s\n", start, commandLine(dir, "new-sheet"))
+	tell(c.OutOrStdout(), "本机可以启动了：%s\n封存单已经拆开，请随后换一张：%s",
+		"the box can start again: %s\nthe sheet was unsealed, so then replace it: %s", start, commandLine(dir, "new-sheet"))
 	return nil
 }
 
@@ -211,9 +210,9 @@ func printStrayKeys(out io.Writer, dir string, p identity.Place) error {
 		}
 		switch path := filepath.Join(dir, name); {
 		case err != nil && !errors.Is(err, fs.ErrNotExist):
-			fmt.Fprintln(out, "注意：无法查看其中有没有密钥 / note: this could not be searched for keys:", path)
+			tell(out, "注意：无法查看其中有没有密钥：%s", "note: this could not be searched for keys: %s", path)
 		case bytes.Contains(text, []byte(`"box_key"`)) || bytes.Contains(text, []byte("PRIVATE KEY-----")):
-			fmt.Fprintln(out, "注意：这个文件里还有未加密的密钥，请移走 / note: this file still holds a plain key, so take it away:", path)
+			tell(out, "注意：这个文件里还有未加密的密钥，请移走：%s", "note: this file still holds a plain key, so take it away: %s", path)
 		}
 		return nil
 	})
@@ -232,7 +231,7 @@ func awaitKey(ctx context.Context, dir string, patience time.Duration) {
 		if !ok {
 			return
 		}
-		notify("STATUS=" + strings.ReplaceAll(keySentence(lost), "\n", " "))
+		notify("STATUS=" + keySentence(lost))
 		select {
 		case <-ctx.Done():
 			return
@@ -243,25 +242,24 @@ func awaitKey(ctx context.Context, dir string, patience time.Duration) {
 
 // keySentence names the cause and the way back.
 func keySentence(e *identity.KeyError) string {
-	zh, en := fmt.Sprintf("读不了（%v）。请检查那块盘，以及服务用户能否读这个文件。", e.Err),
-		fmt.Sprintf("cannot be read (%v). Check its drive, and that the service's user may read it.", e.Err)
+	cause := say("读不了（%v）。请检查那块盘，以及服务用户能否读这个文件。",
+		"cannot be read (%v). Check its drive, and that the service's user may read it.", e.Err)
 	switch missing := errors.Is(e.Err, fs.ErrNotExist); {
 	case missing && e.Place.Credential != "":
-		zh, en = "开机后还没有解开，或者数据目录是从别的机器搬来的。请以 root 执行 fengqiao key load，它会说明原因。",
-			"has not been decrypted since the boot, or the data came from another machine. As root run fengqiao key load, which says why."
+		cause = pick("开机后还没有解开，或者数据目录是从别的机器搬来的。请以 root 执行 fengqiao key load，它会说明原因。",
+			"has not been decrypted since the boot, or the data came from another machine. As root run fengqiao key load, which says why.")
 	case missing:
-		zh, en = "不存在。请插好并挂载存放它的盘；数据目录是从别的机器搬来的，请把这个文件也复制到同一路径。",
-			"is missing. Plug in and mount its drive. If the data directory came from another machine, copy that file to the same path here."
+		cause = pick("不存在。请插好并挂载存放它的盘；数据目录是从别的机器搬来的，请把这个文件也复制到同一路径。",
+			"is missing. Plug in and mount its drive. If the data directory came from another machine, copy that file to the same path here.")
 	case errors.Is(e.Err, identity.ErrOtherKey):
-		zh, en = "已损坏，或者不是本机的。请放回原来的文件。", "is damaged or belongs to another box. Put the right file back."
+		cause = pick("已损坏，或者不是本机的。请放回原来的文件。", "is damaged or belongs to another box. Put the right file back.")
 	}
-	command := commandLine(filepath.Dir(e.Dir), "key recover")
-	backZH, backEN := "密钥确实丢了，就取出密钥封存单，执行（安装包的机器以 root 执行）："+command,
-		"If the key is lost, fetch the emergency sheet and run this, for the package's box as root: "+command
+	back := say("密钥确实丢了，就取出密钥封存单，执行（安装包的机器以 root 执行）：%s",
+		"If the key is lost, fetch the emergency sheet and run this, for the package's box as root: %s",
+		commandLine(filepath.Dir(e.Dir), "key recover"))
 	if !e.HasSheet {
-		backZH, backEN = "本机还没有密钥封存单；密钥确实丢了，只能移走数据目录，按手册的“机器损坏”一页当作新机处理。",
-			"This box has no emergency sheet yet. If the key is lost, move the data directory aside and see \"When machines are lost\"."
+		back = pick("本机还没有密钥封存单；密钥确实丢了，只能移走数据目录，按手册的“机器损坏”一页当作新机处理。",
+			"This box has no emergency sheet yet. If the key is lost, move the data directory aside and see \"When machines are lost\".")
 	}
-	return fmt.Sprintf("存储密钥 %s %s数据没有改动。%s\nThe storage key %[1]s %[4]s The data is untouched. %[5]s",
-		e.Place.Path, zh, backZH, en, backEN)
+	return say("存储密钥 %s %s数据没有改动。%s", "The storage key %s %s The data is untouched. %s", e.Place.Path, cause, back)
 }

@@ -88,9 +88,9 @@ func (m machine) directoryFor(dir string, k keeper) (string, error) {
 		err = disk.MkdirAll(place)
 	}
 	if err != nil {
-		return "", fmt.Errorf("这个用户没有可以存放存储密钥的主目录。请指定数据目录之外的一个目录，或者 inside（init 和 backup restore 用 --key-place） / "+
+		return "", errorf("这个用户没有可以存放存储密钥的主目录。请指定数据目录之外的一个目录，或者 inside（init 和 backup restore 用 --key-place）：%w",
 			"this user has no home directory that can hold the storage key: name a directory outside the data directory, "+
-			"or \"inside\" (for init and backup restore with --key-place): %w", err)
+				"or \"inside\" (for init and backup restore with --key-place): %w", err)
 	}
 	return place, nil
 }
@@ -111,21 +111,21 @@ func meansPackageDir(dir string) bool { return filepath.Clean(dir) == packageDir
 // unfitForUnit are hidden from the package's service, or emptied by a reboot.
 var unfitForUnit = []string{"/home", "/root", "/tmp", "/var/tmp", "/run", "/dev"}
 
-var errKeyInData = errors.New("这个目录就在数据目录里，请换一个 / this directory lies in the data directory: name another")
+var errKeyInData = errorf("这个目录就在数据目录里，请换一个", "this directory lies in the data directory: name another")
 
 // keyDirectory returns the real path of a directory that may hold the key of the box in dir.
 func keyDirectory(dir, place string) (string, error) {
 	place, err := realPath(place)
 	if err != nil {
-		return "", fmt.Errorf("存放密钥的位置只能是 machine、inside 或一个已有的目录 / "+
+		return "", errorf("存放密钥的位置只能是 machine、inside 或一个已有的目录：%w",
 			"the key's place is \"machine\", \"inside\" or a directory that exists: %w", err)
 	}
 	if isBelow(place, dir) {
 		return "", errKeyInData
 	}
 	if meansPackageDir(dir) && slices.ContainsFunc(unfitForUnit, func(top string) bool { return isBelow(place, top) }) {
-		return "", fmt.Errorf("服务读不到 %s，或者它重启后就清空；请用 /media、/mnt 或 /srv 下的目录 / "+
-			"the service cannot see %[1]s, or a reboot empties it: name a directory below /media, /mnt or /srv", place)
+		return "", errorf("服务读不到 %s，或者它重启后就清空；请用 /media、/mnt 或 /srv 下的目录",
+			"the service cannot see %s, or a reboot empties it: name a directory below /media, /mnt or /srv", place)
 	}
 	return place, nil
 }
@@ -201,7 +201,7 @@ func (m machine) store(ctx context.Context, name string, key []byte, k keeper, n
 	plain := identity.Place{Kind: identity.InFile, Path: filepath.Join(m.keys, name)}
 	_, noUnit := os.Stat(m.unit)
 	if _, old := exec.LookPath(m.creds); old != nil || noUnit != nil {
-		fmt.Fprintln(notes, "本机不支持 systemd 凭据（需要 systemd 250 和本版安装包），改用普通文件 / "+
+		tell(notes, "本机不支持 systemd 凭据（需要 systemd 250 和本版安装包），改用普通文件",
 			"systemd credentials need systemd 250 and this release's package, so a plain file is used")
 		return plain, writeKey(plain.Path, key, k)
 	}
@@ -218,7 +218,7 @@ func (m machine) store(ctx context.Context, name string, key []byte, k keeper, n
 			return identity.Place{}, ctx.Err()
 		}
 		if err != nil {
-			fmt.Fprintf(notes, "不能使用 / cannot be used: %s (%v)\n", way[0], err)
+			tell(notes, "不能使用：%s（%v）", "cannot be used: %s (%v)", way[0], err)
 			continue
 		}
 		p := identity.Place{Kind: way[0], Path: filepath.Join(m.memory, name), Credential: m.credential(name)}
@@ -241,9 +241,9 @@ func (m machine) load(ctx context.Context, p identity.Place, k keeper) error {
 	}
 	key, err := m.run(ctx, nil, "decrypt", "--name="+name, m.credential(name), "-")
 	if err != nil {
-		return fmt.Errorf("systemd 解不开存储密钥：凭据文件丢失，或者换过主板、清除过 TPM、重装过系统。请以 root 执行 fengqiao key recover / "+
+		return errorf("systemd 解不开存储密钥：凭据文件丢失，或者换过主板、清除过 TPM、重装过系统。请以 root 执行 fengqiao key recover（%w）",
 			"systemd cannot decrypt the storage key: the credential is gone, or the board, the TPM or the system was replaced. "+
-			"As root run fengqiao key recover (%w)", err)
+				"As root run fengqiao key recover (%w)", err)
 	}
 	if err := openDirectory(m.memory); err != nil {
 		return err

@@ -50,20 +50,20 @@ type computer struct {
 func checkMachine(ctx context.Context, dir string, out io.Writer) error {
 	place := nearestExisting(dir)
 	if err := probeDirectory(place); err != nil {
-		return fmt.Errorf("不能在 %[1]s 运行，没有新建。请选本地硬盘（ext4 或 XFS）上有空间、当前用户可写的目录 / "+
-			"a box cannot run in %[1]s, so none was made. Choose a directory that you may write to, "+
-			"on a local ext4 or XFS disk with free space: %[2]w", dir, err)
+		return errorf("不能在 %s 运行，没有新建。请选本地硬盘（ext4 或 XFS）上有空间、当前用户可写的目录：%w",
+			"a box cannot run in %s, so none was made. Choose a directory that you may write to, "+
+				"on a local ext4 or XFS disk with free space: %w", dir, err)
 	}
 	m, err := inspectMachine(ctx, place, meansPackageDir(dir))
 	if err != nil {
-		fmt.Fprintln(out, "本机检查没有做完 / the machine could not be checked:", err)
+		tell(out, "本机检查没有做完：%v", "the machine could not be checked: %v", err)
 		return nil
 	}
 	warnings := m.warnings(version)
-	fmt.Fprintf(out, "本机检查：%[1]d 项提醒，北京时间 %[2]s / machine checked, warnings: %[1]d, Beijing time %[2]s\n",
+	tell(out, "本机检查：%d 项提醒，北京时间 %s", "machine checked, warnings: %d, Beijing time %s",
 		len(warnings), m.now.Format("2006-01-02 15:04"))
 	for _, w := range warnings {
-		fmt.Fprintf(out, "  ! %s\n    %s\n", w.ZH, w.EN)
+		fmt.Fprintln(out, "  !", w.In(language))
 	}
 	return nil
 }

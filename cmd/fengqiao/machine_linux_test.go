@@ -58,8 +58,8 @@ func TestMachineWarningsDoNotStopInit(t *testing.T) {
 	command.Stderr = &warned
 	out, err := command.Output()
 	must(t, err)
-	says(t, warned.String(), "关机后全部丢失", "a restart loses everything")
-	if !strings.HasPrefix(string(out), "已在 ") || strings.Count(string(out), "\n") != 3 {
+	says(t, warned.String(), "a restart loses everything", "a restart loses everything")
+	if !strings.HasPrefix(string(out), "made a box in ") || strings.Count(string(out), "\n") != 3 {
 		t.Errorf("the standard output has changed:\n%s", out)
 	}
 	if left, err := os.ReadDir(parent); err != nil || len(left) != 1 {

@@ -50,13 +50,13 @@ func main() {
 		fmt.Fprintln(os.Stderr, "fengqiao:", err)
 		os.Exit(exitFailed)
 	}
-	if err := root().ExecuteContext(ctx); err != nil {
+	if err := root(language).ExecuteContext(ctx); err != nil {
 		fmt.Fprintln(os.Stderr, "fengqiao:", sentence(err))
 		os.Exit(code(err))
 	}
 }
 
-func root() *cobra.Command {
+func root(lang string) *cobra.Command {
 	c := &cobra.Command{Use: "fengqiao", Short: "枫桥：乡镇综治中心一体机 / township command centre in one box", Version: version,
 		SilenceUsage: true, SilenceErrors: true}
 	for _, group := range []struct {
@@ -75,25 +75,25 @@ func root() *cobra.Command {
 			c.AddCommand(command)
 		}
 	}
+	localize(c, lang)
 	return c
 }
 
 // dataFlag names the data directory of a command. Where the package is installed
 // it is the package's, so that what people are told to type works as it stands.
 func dataFlag(c *cobra.Command, dir *string) {
-	c.Flags().StringVar(dir, "data", "", "本机的数据目录；装了安装包的机器可以不写 / data directory of the box; that of an installed package when left out")
+	c.Flags().StringVar(dir, "data", "", "本机的数据目录 / data directory of the box")
 	if _, err := os.Stat(packageDir); err == nil {
 		*dir = packageDir
 		c.Flags().Lookup("data").DefValue = packageDir
 		return
 	}
-	needsData(c)
+	require(c, "data")
 }
 
-// needsData has a command that makes something of its own say where.
-func needsData(c *cobra.Command) {
-	if err := c.MarkFlagRequired("data"); err != nil {
-		panic(err)
+func require(c *cobra.Command, flags ...string) {
+	for _, name := range flags {
+		cobra.CheckErr(c.MarkFlagRequired(name))
 	}
 }
 
@@ -105,7 +105,7 @@ func logger(level string) *slog.Logger {
 	return slog.New(slog.NewTextHandler(os.Stderr, &slog.HandlerOptions{Level: l}))
 }
 
-// sentence says an error for a person at the terminal, in both languages.
+// sentence says an error for a person at the terminal.
 func sentence(err error) string {
 	var small *backup.RoomError
 	var damaged *backup.DamageError
@@ -114,21 +114,18 @@ func sentence(err error) string {
 	case errors.As(err, &lost):
 		return keySentence(lost)
 	case errors.Is(err, backup.ErrKey):
-		return "密钥不对，打不开这个备份：请核对密钥封存单上的密钥和备份文件 / the key does not open this archive: compare it with the emergency sheet"
+		return pick("密钥不对，打不开这个备份：请核对密钥封存单上的密钥和备份文件", "the key does not open this archive: compare it with the emergency sheet")
 	case errors.Is(err, backup.ErrNotEmpty):
-		return "目录不是空的，为免覆盖数据不予恢复；请换一个新目录 / the directory is not empty; name a new one"
+		return pick("目录不是空的，为免覆盖数据不予恢复；请换一个新目录", "the directory is not empty; name a new one")
 	case errors.As(err, &damaged):
-		return "备份已损坏或不完整，什么也没有恢复：" + damaged.Reason + " / the archive is damaged, nothing was restored"
+		return say("备份已损坏或不完整，什么也没有恢复：%s", "the archive is damaged, nothing was restored: %s", damaged.Reason)
 	case errors.As(err, &small):
-		return fmt.Sprintf("%s 空间不足：需要 %d MiB，剩余 %d MiB / not enough room", small.Dir, small.Need>>20, small.Free>>20)
+		return say("%s 空间不足：需要 %d MiB，剩余 %d MiB", "not enough room in %s: %d MiB needed, %d MiB free",
+			small.Dir, small.Need>>20, small.Free>>20)
 	case errors.Is(err, identity.ErrNone):
-		return "这个目录里没有本机数据，请先执行 init / no box in this directory, use init first"
+		return pick("这个目录里没有本机数据，请先执行 init", "no box in this directory, use init first")
 	}
-	if names, missing := strings.CutPrefix(err.Error(), "required flag(s) "); missing { // cobra has no type for it
-		return "还缺参数 / a flag is missing: " + strings.TrimSuffix(names, " not set") + "（--data DIR：本机的数据目录 / the box's data directory）"
-	}
-	p := control.Explain(err)
-	return p.Error()
+	return control.Explain(rewordCobra(err)).In(language)
 }
 
 func code(err error) int {
@@ -142,4 +139,4 @@ func code(err error) int {
 	return exitFailed
 }
 
-var errDamage = errors.New("发现损坏，见上 / damage was found, see above")
+var errDamage = errorf("发现损坏，见上", "damage was found, see above")

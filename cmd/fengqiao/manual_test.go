@@ -7,6 +7,7 @@ import (
 	"os"
 	"path/filepath"
 	"regexp"
+	"slices"
 	"strings"
 	"testing"
 
@@ -17,63 +18,57 @@ import (
 var update = flag.Bool("update", false, "write the manual's page of commands")
 
 // speech is how the page of commands is written in a language.
-type speech struct {
-	dir, intro, flags string
-	said              func(both string) string
-}
+type speech struct{ lang, dir, intro, flag, required, byDefault, sameFlags string }
 
+// The introductions have ' for the backticks of Markdown.
 var speeches = []speech{
-	{"zh-CN", `# 命令
+	{"zh", "zh-CN", `# 命令
 
-在本机的终端上使用，多数命令在本机运行时也能用：只有 root 和本机自己的用户能执行，所做的事以技术员名义记入审计。没有运行时，命令自己打开数据目录。
+命令在本机的终端上执行，只有 root 和本机自己的用户能用，所做的事以技术员名义记入审计。多数命令在本机运行时也能用；没有运行时，命令自己打开数据目录。
 
-每条命令都可以写 ` + "`--data 目录`" + `，指明本机的数据目录；装了安装包的机器可以不写。` + "`fengqiao 命令 --help`" + ` 显示同样的说明。
+凡是操作本机数据的命令都接受 '--data 目录'；装了安装包的机器可以不写。'fengqiao 命令 --help' 显示同样的说明。安装包带有 bash、zsh 和 fish 的命令补全，'fengqiao completion bash' 也能输出它。
+
+语言由 'LC_ALL'、'LC_MESSAGES'、'LANG' 中第一个有值的决定：以 'zh' 开头的用中文，其他情况（包括 'C' 和没有设置）用英文。` +
+		`控制台显示不了汉字时，以及在读取输出的脚本里，请设置 'LC_ALL=C'。'--json'、'--version' 和日志不随语言变化。
 
 | 写作 | 换成 |
 |---|---|
-| FILE、DIR | 文件、目录 |
 | ORGANISATION | 单位代码，如 330681109 |
 | BOX | 单位代码，或箱号的前几位 |
 | TOKEN | 入网码 |
 
-返回码：0 成功，1 没有办成，3 发现数据损坏，4 目录里没有本机数据。
-`, "| 参数 | 作用 | 缺省 |\n|---|---|---|\n", chineseOf},
-	{"en", `# Commands
+返回码：0 成功，1 没有办成，3 发现数据损坏，4 目录里没有本机数据（仅在 systemd 下）。
+`, "- `--%s`：%s", "（必填）", "（缺省 `%s`）", "\n选项与 `%s` 相同。\n"},
+	{"en", "en", `# Commands
 
-They are typed at the terminal of the box, and most work while it runs: ` +
-		`root and the box's own user may use them, and what is done is audited as the technician's. ` +
-		`When no box runs, the command opens the data directory itself.
+Root and the user that runs the box may type these commands at its terminal. What they do is audited as done by the technician. ` +
+		`Most work while the box runs; when it is stopped, the command opens the data directory itself.
 
-Each takes ` + "`--data DIR`" + `, the data directory of the box; where the package is installed it may be left out. ` +
-		"`fengqiao COMMAND --help`" + ` says the same as this page.
+Every command that works on a box takes '--data DIR', which may be left out where the package is installed. ` +
+		`'fengqiao COMMAND --help' says the same as this page. ` +
+		`The packages install completions for bash, zsh and fish, and 'fengqiao completion bash' prints one.
 
-| written | put in its place |
+The first of 'LC_ALL', 'LC_MESSAGES' and 'LANG' that is set chooses the language: Chinese if it begins with 'zh', ` +
+		`and otherwise English, also for 'C' or no locale. ` +
+		`Set 'LC_ALL=C' on a console that cannot draw Chinese, and in scripts that read the output. ` +
+		`'--json', '--version' and logs are the same under every locale.
+
+| placeholder | value |
 |---|---|
-| FILE, DIR | a file, a directory |
-| ORGANISATION | an organisation's code, like 330681109 |
-| BOX | an organisation's code, or the beginning of a box's number |
-| TOKEN | the county's token |
+| ORGANISATION | the code of an organisation, such as 330681109 |
+| BOX | the code of an organisation, or the first characters of a box number |
+| TOKEN | a token for joining the county |
 
-Exit codes: 0 done, 1 not done, 3 damaged data, 4 no box in this directory.
-`, "| flag | what it does | default |\n|---|---|---|\n", englishOf},
-}
-
-func chineseOf(both string) string {
-	chinese, _, _ := strings.Cut(both, "/ ")
-	return strings.TrimSpace(chinese)
-}
-
-func englishOf(both string) string {
-	_, english, _ := strings.Cut(both, "/ ")
-	return strings.TrimSpace(english)
+Exit codes: 0 done, 1 failed, 3 damaged data, 4 no box in this directory (only under systemd).
+`, "- `--%s`: %s", " (required)", " (default `%s`)", "\nIt takes the same flags as `%s`.\n"},
 }
 
 // TestCommandsInTheManual: the page of commands is written from the commands
-// themselves, so that none lacks there and each is explained in both languages.
+// themselves, so that none lacks there.
 func TestCommandsInTheManual(t *testing.T) {
 	for _, s := range speeches {
 		file := "../../ui/manual/" + s.dir + "/commands.md"
-		want := s.page(t, root())
+		want := s.page(root(s.lang))
 		if *update {
 			if err := os.WriteFile(file, []byte(want), 0o644); err != nil {
 				t.Fatal(err)
@@ -89,56 +84,49 @@ func TestCommandsInTheManual(t *testing.T) {
 	}
 }
 
-func (s speech) page(t *testing.T, root *cobra.Command) string {
+func (s speech) page(root *cobra.Command) string {
 	out := &strings.Builder{}
-	out.WriteString(s.intro)
+	out.WriteString(strings.ReplaceAll(s.intro, "'", "`"))
+	firstWith := map[string]string{} // the command under which a list of flags stands
+	describe := func(c *cobra.Command) {
+		if !c.Runnable() {
+			return
+		}
+		fmt.Fprintf(out, "\n### %s\n\n%s\n", strings.TrimSuffix(strings.TrimPrefix(c.UseLine(), "fengqiao "), " [flags]"), c.Short)
+		switch flags := s.flagsOf(c); {
+		case len(flags) > 1 && firstWith[strings.Join(flags, "")] != "":
+			fmt.Fprintf(out, s.sameFlags, firstWith[strings.Join(flags, "")])
+		case len(flags) > 0:
+			firstWith[strings.Join(flags, "")] = strings.TrimPrefix(c.CommandPath(), "fengqiao ")
+			fmt.Fprintf(out, "\n%s\n", strings.Join(flags, "\n"))
+		}
+	}
 	for _, group := range root.Groups() {
-		fmt.Fprintf(out, "\n## %s\n", s.say(t, group.Title))
+		fmt.Fprintf(out, "\n## %s\n", group.Title)
 		for _, c := range root.Commands() {
 			if c.GroupID == group.ID {
-				s.command(t, out, c)
+				walk(c, describe)
 			}
 		}
 	}
 	return out.String()
 }
 
-// command writes a command that does something, and those below it.
-func (s speech) command(t *testing.T, out *strings.Builder, c *cobra.Command) {
-	if c.Runnable() {
-		use := strings.TrimSuffix(strings.TrimPrefix(c.UseLine(), "fengqiao "), " [flags]")
-		fmt.Fprintf(out, "\n### %s\n\n%s\n", use, s.say(t, c.Short))
-		s.flagsOf(t, out, c)
-	}
-	for _, below := range c.Commands() {
-		s.command(t, out, below)
-	}
-}
-
-func (s speech) flagsOf(t *testing.T, out *strings.Builder, c *cobra.Command) {
-	head := "\n" + s.flags
+func (s speech) flagsOf(c *cobra.Command) (lines []string) {
 	c.Flags().VisitAll(func(f *pflag.Flag) {
 		if f.Name == "data" || f.Name == "help" || f.Hidden { // the page begins with the first two
 			return
 		}
-		left := strings.Trim(f.DefValue, "[]")
-		if left == "false" || left == "0" {
-			left = ""
+		line := fmt.Sprintf(s.flag, f.Name, f.Usage)
+		if isRequired(f) {
+			line += s.required
 		}
-		if left != "" {
-			left = "`" + left + "`"
+		if !slices.Contains([]string{"", "[]", "false", "0"}, f.DefValue) {
+			line += fmt.Sprintf(s.byDefault, f.DefValue)
 		}
-		fmt.Fprintf(out, "%s| `--%s` | %s | %s |\n", head, f.Name, s.say(t, f.Usage), left)
-		head = ""
+		lines = append(lines, line)
 	})
-}
-
-func (s speech) say(t *testing.T, both string) string {
-	said := s.said(both)
-	if said == "" {
-		t.Errorf("%q is not said in %s", both, s.dir)
-	}
-	return strings.ReplaceAll(said, "|", `\|`)
+	return lines
 }
 
 var told = regexp.MustCompile("(?m)^(?:sudo )?fengqiao (.*)$|`fengqiao ([^`\n]+)`")
@@ -160,7 +148,7 @@ func TestManualNamesCommandsThatThereAre(t *testing.T) {
 			if strings.HasSuffix(line, " --help") { // any command
 				continue
 			}
-			c, args, err := root().Find(strings.Fields(line))
+			c, args, err := root("en").Find(strings.Fields(line))
 			if err == nil {
 				err = c.ParseFlags(args)
 			}

@@ -45,17 +45,14 @@ func moveInCommand() *cobra.Command {
 		},
 	}
 	dataFlag(c, &dir)
-	c.Flags().StringVar(&in.User, "user", "", "以谁的权限导入事项和排班（用户名） / user under whose rights matters and rosters are brought")
-	c.Flags().StringVar(&files, "files", "", "“附件”列所写扫描件的 ZIP 或文件夹 / ZIP or folder of the scans that the column 附件 names")
-	c.Flags().BoolVar(&in.Bring, "bring", false, "总数核对一致后写入 / write the lists, after their totals were compared")
-	c.Flags().
-		StringToStringVar(&in.Lists, "list", nil,
-			"文件=清单，表头认不出时写明：people、event、mediation 等；文件= 表示不导入 / file=list, where the headings say too little; file= leaves it out")
-	c.Flags().
-		StringToStringVar(&in.Words, "word", nil,
-			"写法=含义，说明表中不认识的写法，下次沿用 / word=meaning, for a word of a table that is not known; kept for the next file")
-	c.Flags().
-		StringToStringVar(&in.Columns, "column", nil, "表头=字段，对应不对时写明 / header=field, where the guess is wrong")
+	c.Flags().StringVar(&in.User, "user", "", "以谁的权限导入事项和排班（用户名） / account whose rights apply to matters and rosters")
+	c.Flags().StringVar(&files, "files", "", "“附件”列所写扫描件的 ZIP 或文件夹 / ZIP or folder with the scans that the table names")
+	c.Flags().BoolVar(&in.Bring, "bring", false, "总数核对一致后写入 / import the lists, once you have compared the totals")
+	c.Flags().StringToStringVar(&in.Lists, "list", nil,
+		"文件=清单，表头认不出时写明：people、event、mediation 等；文件= 表示不导入 / file=list, if the headers do not identify the list; file= skips the file")
+	c.Flags().StringToStringVar(&in.Words, "word", nil,
+		"写法=含义，说明表中不认识的写法，下次沿用 / word=meaning, to explain an unknown word; remembered for later files")
+	c.Flags().StringToStringVar(&in.Columns, "column", nil, "表头=字段，对应不对时写明 / header=field, to correct the guess")
 	return c
 }
 
@@ -95,7 +92,7 @@ func addScans(c *cobra.Command, door *control.Client, in control.MoveIn, files s
 		}
 	}
 	if !named {
-		return errors.New("没有哪张清单有“附件”列，扫描件不知道归哪一行 / no list has a column 附件 that says where the scans belong")
+		return errorf("没有哪张清单有“附件”列，扫描件不知道归哪一行", "no list has an attachments column that says where the scans belong")
 	}
 	return nil
 }
@@ -104,79 +101,66 @@ func addScans(c *cobra.Command, door *control.Client, in control.MoveIn, files s
 func reportMove(out io.Writer, dir string, m control.Moved, bring bool) error {
 	wrong := 0
 	for _, l := range m.Lists {
-		fmt.Fprintf(out, "\n%s → %s  [%s]\n", strings.TrimSpace(l.File+" "+l.Sheet), l.Title, l.State)
+		fmt.Fprintf(out, "\n%s → %s  [%s]\n", strings.TrimSpace(l.File+" "+l.Sheet), l.Title, stageName(l.State))
 		if !l.Sure && l.State != "done" {
-			fmt.Fprintf(out, "  请确认是这种清单 / is it this list? --list %s=%s\n", l.File, l.Kind)
+			tell(out, "  请确认是这种清单：--list %s=%s", "  is it this list? --list %s=%s", l.File, l.Kind)
 		}
 		if l.Totals != nil {
 			reportTotals(out, l.Totals)
 		}
 		job := m.Jobs[l.ID]
 		reportMistakes(out, job)
-		for _, note := range l.Notes {
-			fmt.Fprintf(out, "  注意 / note: %s\n", note)
-		}
+		printNotes(out, l.Notes)
 		if l.Problem != "" {
 			fmt.Fprintf(out, "  %s\n", l.Problem)
 		}
-		for _, p := range job.FirstPasswords {
-			fmt.Fprintf(out, "  %s  %s  初始密码 / first password: %s\n", p.Username, p.Name, p.Password)
-		}
+		printPasswords(out, job)
 		switch l.State {
 		case "done":
-			fmt.Fprintf(
-				out,
-				"  已导入 %d 行，撤销用 / %d rows brought, take back with: fengqiao import undo --data %s -- %s\n",
-				l.Done,
-				l.Done,
-				dir,
-				l.ID,
-			)
+			tell(out, "  已导入 %d 行，撤销用：%s", "  %d rows brought, take back with: %s", l.Done, commandLine(dir, "import undo", "--", l.ID))
 		case "checked":
 		default:
 			wrong++
 		}
 	}
 	for _, f := range m.Strange {
-		fmt.Fprintf(out, "\n%s：%s\n", f.File, f.Why)
+		tell(out, "\n%s：%s", "\n%s: %s", f.File, f.Why)
 	}
 	switch {
 	case m.Problem != "":
 		return errors.New(m.Problem)
 	case wrong > 0:
-		return fmt.Errorf("%d 个清单还有问题 / %d lists are not right yet", wrong, wrong)
+		return errorf("%d 个清单还有问题", "%d lists are not right yet", wrong)
 	case !bring:
-		fmt.Fprintln(
-			out,
-			"\n没有写入任何数据。总数与原系统核对一致后，加上 --bring 再执行一次 / nothing was written; compare the totals, then run it again with --bring",
-		)
+		tell(out, "\n没有写入任何数据。总数与原系统核对一致后，加上 --bring 再执行一次",
+			"\nnothing was written; compare the totals, then run it again with --bring")
 	}
 	return nil
 }
 
 func reportTotals(out io.Writer, t *api.ImportTotals) {
-	fmt.Fprintf(out, "  %d 行 / rows", t.Rows)
+	line := say("  %d 行", "  %d rows", t.Rows)
 	if t.Open+t.Ended > 0 {
-		fmt.Fprintf(out, "：在办 / open %d（超期 / overdue %d），已办结 / ended %d", t.Open, t.Overdue, t.Ended)
+		line += say("：在办 %d（超期 %d），已办结 %d", ": open %d (overdue %d), ended %d", t.Open, t.Overdue, t.Ended)
 	}
 	if t.First != "" {
-		fmt.Fprintf(out, "；%s – %s", t.First, t.Last)
+		line += say("；%s – %s", "; %s – %s", t.First, t.Last)
 	}
-	fmt.Fprintln(out)
+	fmt.Fprintln(out, line)
 	for _, part := range []struct {
 		name   string
 		counts []api.ImportCount
-	}{{"类别 / types", t.Types}, {"年度 / years", t.Years}, {"不导入 / left out", t.Out}} {
+	}{{pick("类别", "types"), t.Types}, {pick("年度", "years"), t.Years}, {pick("不导入", "left out"), t.Out}} {
 		var words []string
 		for _, n := range part.counts {
 			words = append(words, fmt.Sprintf("%s %d", n.Title, n.Count))
 		}
 		if len(words) > 0 {
-			fmt.Fprintf(out, "  %s：%s\n", part.name, strings.Join(words, "，"))
+			tell(out, "  %s：%s", "  %s: %s", part.name, strings.Join(words, pick("，", ", ")))
 		}
 	}
 	for _, s := range t.Sums {
-		fmt.Fprintf(out, "  %s 合计 / sum：%s 元\n", s.Title, control.Yuan(s.Sum))
+		tell(out, "  %s 合计：%s 元", "  %s, sum: %s yuan", s.Title, control.Yuan(s.Sum))
 	}
 }
 
@@ -185,10 +169,10 @@ const shownMistakes = 20
 func reportMistakes(out io.Writer, job api.Import) {
 	for i, e := range job.Errors {
 		if i == shownMistakes {
-			fmt.Fprintf(out, "  …… 共 %d 处 / in all\n", job.ErrorCount)
+			tell(out, "  …… 共 %d 处", "  … %d in all", job.ErrorCount)
 			break
 		}
-		fmt.Fprintf(out, "  第 %d 行 第 %d 列（%s）：%s\n", e.Row, e.Column, e.Header, e.Message)
+		printMistake(out, e)
 	}
 	reportQuestions(out, job)
 }
@@ -201,7 +185,8 @@ func reportQuestions(out io.Writer, job api.Import) {
 		for _, c := range q.Choices[:min(len(q.Choices), shownMistakes)] {
 			titles = append(titles, c.Title)
 		}
-		fmt.Fprintf(out, "  “%s”（%s，%d 行）是指什么？请加上 / what does it mean? add: --word %s=…\n    %s\n",
-			q.Value, q.Header, q.Rows, q.Value, strings.Join(titles, "、"))
+		tell(out, "  “%s”（%s，%d 行）是指什么？请加上 --word %[1]s=…\n    %[4]s",
+			"  \"%s\" (%s, %d rows): what does it mean? add: --word %[1]s=…\n    %[4]s",
+			q.Value, q.Header, q.Rows, strings.Join(titles, pick("、", ", ")))
 	}
 }

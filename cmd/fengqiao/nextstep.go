@@ -54,13 +54,13 @@ func printInviting(c *cobra.Command, door *control.Client, dir string) error {
 		return err
 	}
 	if len(townships) == 0 {
-		fmt.Fprintf(c.OutOrStdout(), "下一步：在“县级联网”页添加乡镇 / next, add the townships on the page County\n"+
-			"或导入全县的区划表（FILE 换成文件名）/ or, with the county's list of divisions as FILE: %s\n",
+		tell(c.OutOrStdout(), "下一步：在“县级联网”页添加乡镇\n或导入全县的区划表（FILE 换成文件名）：%s",
+			"next, add the townships on the page County\nor, with the county's list of divisions as FILE: %s",
 			commandLine(dir, "import divisions", "FILE"))
 		return nil
 	}
 	first := townships[0]
-	fmt.Fprintf(c.OutOrStdout(), "给每个乡镇开入网码，例如%s / each township needs a token\n下一步 / next: %s\n",
+	tell(c.OutOrStdout(), "给每个乡镇开入网码，例如%s\n下一步：%s", "each township needs a token, such as %s\nnext: %s",
 		first.Name, commandLine(dir, "county token", "--for", first.Code))
 	return nil
 }
@@ -68,19 +68,18 @@ func printInviting(c *cobra.Command, door *control.Client, dir string) error {
 // printCountySteps says what can be done about being in no county.
 func printCountySteps(out io.Writer, dir string, s api.County) {
 	if !s.Joined {
-		fmt.Fprintf(out, "县中心的机器 / on the county's box: %s\n", commandLine(dir, "county create"))
+		tell(out, "县中心的机器：%s", "on the county's box: %s", commandLine(dir, "county create"))
 	}
 	if !s.Joined || s.Removed {
-		fmt.Fprintf(out, "乡镇的机器（TOKEN 换成县里给的入网码）/ on a township's box, with the county's token as TOKEN: %s\n", commandLine(dir, "join", "TOKEN"))
+		tell(out, "乡镇的机器（TOKEN 换成县里给的入网码）：%s", "on a township's box, with the county's token as TOKEN: %s", commandLine(dir, "join", "TOKEN"))
 	}
 }
 
 // printRepair says what to do about damage that check has found.
 func printRepair(out io.Writer, dir string) {
-	fmt.Fprintf(out, `不要删除或改动 %[1]s，也不要销毁旧备份：此后做的备份可能带着同样的损坏。
-Do not delete or change %[1]s, and keep the older archives: new ones may hold the same damage.
-下一步：检查硬盘，核验最近一份备份（FILE 换成它的文件名），再按手册的“机器损坏”一页恢复
-next: test the disk, verify the newest archive as FILE, then restore as in the manual's "When machines are lost":
-  fengqiao backup verify FILE
-`, dir)
+	tell(out, "不要删除或改动 %s，也不要销毁旧备份：此后做的备份可能带着同样的损坏。",
+		"Do not delete or change %s, and keep the older archives: new ones may hold the same damage.", dir)
+	tell(out, "下一步：检查硬盘，核验最近一份备份（FILE 换成它的文件名），再按手册的“机器损坏”一页恢复：",
+		`next: test the disk, verify the newest archive as FILE, then restore as in the manual's "When machines are lost":`)
+	fmt.Fprintln(out, "  fengqiao backup verify FILE")
 }

@@ -93,7 +93,7 @@ func handOver(dir string, fill func() error) (next string, err error) {
 // ownDirectory refuses to open a stopped box of another user.
 func ownDirectory(dir string) error {
 	if _, err := os.Stat(dir); err != nil {
-		return fmt.Errorf("没有这个数据目录 / no such data directory: %w", err)
+		return errorf("没有这个数据目录：%w", "no such data directory: %w", err)
 	}
 	k, err := keeperOf(dir)
 	if err != nil || k.uid == os.Geteuid() {
@@ -103,33 +103,17 @@ func ownDirectory(dir string) error {
 	if os.Geteuid() != 0 {
 		return errNotOurs(dir, name)
 	}
-	return fmt.Errorf(
-		"本机没有在运行，而数据目录属于 %s：请先启动服务（systemctl start fengqiao），或在这条命令前加上 runuser -u %s -- / "+
-			"the box is not running and its directory belongs to %s: start the service (systemctl start fengqiao), "+
-			"or put runuser -u %s -- before this command",
-		name,
-		name,
-		name,
-		name,
-	)
+	return errorf("本机没有在运行，而数据目录属于 %s：请先启动服务（systemctl start fengqiao），或在这条命令前加上 runuser -u %[1]s --",
+		"the box is not running and its directory belongs to %s: start the service (systemctl start fengqiao), "+
+			"or put runuser -u %[1]s -- before this command", name)
 }
 
 // errNotOurs is for a service whose files belong to somebody else, most often to
 // root, who made or restored them.
 func errNotOurs(dir, owner string) error {
 	own := keeper{uid: os.Geteuid()}.name()
-	return fmt.Errorf(
-		"%s 中有属于 %s 的文件，用户 %s 打不开。请以 root 执行下面一行，然后再启动 / "+
-			"%s has files of %s, which user %s cannot open. As root type this line, then start again:\n  chown -R %s: %s",
-		dir,
-		owner,
-		own,
-		dir,
-		owner,
-		own,
-		own,
-		dir,
-	)
+	return errorf("%s 中有属于 %s 的文件，用户 %s 打不开。请以 root 执行下面一行，然后再启动：\n  chown -R %[3]s: %[1]s",
+		"%s has files of %s, which user %s cannot open. As root type this line, then start again:\n  chown -R %[3]s: %[1]s", dir, owner, own)
 }
 
 // oursToOpen says what to do where a box could not be opened since its files

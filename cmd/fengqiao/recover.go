@@ -38,25 +38,21 @@ func countyCode() *cobra.Command {
 }
 
 func printCode(out io.Writer, code api.CountyCode) {
-	fmt.Fprintf(out, `
-县级联网恢复码（第 %d 版），共三张 / recovery code of the county, number %d, on three sheets:
-
-    %s
-
-请分别抄写或打印，由三个人各封存一张，与密钥封存单分开保管。任意两张合用才有效，单独一张没有用处。多数表决机永久损坏、或替换乡镇机器时要用；系统不保存，丢了一张就用 county code 重新打印，旧的随之作废。
-Give each sheet to another person, sealed and apart from the emergency sheets. Any two together work, one alone is of no use. `+
-		`They recover the county when most voters are lost for good, and replace a dead box. `+
-		`Nobody else keeps them: when one is lost print new ones with "county code", which ends these.
-
-`, code.Version, code.Version, strings.Join(code.Sheets, "\n\n    "))
+	tell(out, "\n县级联网恢复码（第 %d 版），共三张：\n\n    %s\n", "\nrecovery code of the county, number %d, on three sheets:\n\n    %s\n",
+		code.Version, strings.Join(code.Sheets, "\n\n    "))
+	tell(out, "请分别抄写或打印，由三个人各封存一张，与密钥封存单分开保管。任意两张合用才有效，单独一张没有用处。"+
+		"多数表决机永久损坏、或替换乡镇机器时要用；系统不保存，丢了一张就用 county code 重新打印，旧的随之作废。\n",
+		"Give each sheet to another person, sealed and apart from the emergency sheets. Any two together work, one alone is of no use. "+
+			"They recover the county when most voters are lost for good, and replace a dead box. "+
+			"Nobody else keeps them: when one is lost print new ones with \"county code\", which ends these.\n")
 	printEarlier(out, code.Earlier)
 }
 
 // printEarlier says which older sheets are still needed, and for whom.
 func printEarlier(out io.Writer, kept []api.CountyKept) {
 	for _, k := range kept {
-		fmt.Fprintf(out, "请留好第 %d 版恢复码：%s 的机器接通以前，它的钥匙只有那一版能打开 / keep the sheets of number %d: "+
-			"until the box of %s is heard again they alone open its keys\n", k.Version, k.OrganisationName, k.Version, k.Organisation)
+		tell(out, "请留好第 %d 版恢复码：%s 的机器接通以前，它的钥匙只有那一版能打开",
+			"keep the sheets of number %d: until the box of %s is heard again they alone open its keys", k.Version, k.OrganisationName)
 	}
 }
 
@@ -66,7 +62,7 @@ func countyRecover() *cobra.Command {
 	at := control.Address{Unless: true}
 	c := &cobra.Command{
 		Use:   "recover",
-		Short: "多数表决机永久损坏后恢复县级联网 / go on after most voters were lost for good",
+		Short: "多数表决机永久损坏后恢复县级联网 / recover the county after most voters are lost for good",
 		Args:  cobra.NoArgs,
 		RunE: func(c *cobra.Command, _ []string) error {
 			return throughDoor(c, dir, func(door *control.Client) error {
@@ -77,7 +73,7 @@ func countyRecover() *cobra.Command {
 				if err := printPlan(c.OutOrStdout(), plan); err != nil || dry {
 					return err
 				}
-				fmt.Fprintln(c.OutOrStdout(), "只在确认缺席的机器不会再回来时继续 / go on only when you are sure that the missing boxes do not come back")
+				tell(c.OutOrStdout(), "只在确认缺席的机器不会再回来时继续", "go on only when you are sure that the missing boxes do not come back")
 				ask := askCode
 				if plan.NoCode {
 					ask = askConsent
@@ -101,7 +97,7 @@ func countyRecover() *cobra.Command {
 	}
 	dataFlag(c, &dir)
 	c.Flags().BoolVar(&dry, "dry-run", false, "只显示会怎样做，不改动 / only show what would be done")
-	c.Flags().BoolVar(&seat, "seat", false, "县中心也损坏了：由这一台接过县里的席位 / the county's own box is lost too: this one takes its seat")
+	c.Flags().BoolVar(&seat, "seat", false, "县中心也损坏了：由这一台接过县里的席位 / also take the county's seat, if the county's own box is lost")
 	addressFlags(c, &at)
 	return c
 }
@@ -111,10 +107,10 @@ func countyRecover() *cobra.Command {
 func askCode(c *cobra.Command) (string, error) {
 	in, sheets := bufio.NewReader(c.InOrStdin()), make([]string, 2)
 	for i := range sheets {
-		fmt.Fprintf(c.OutOrStdout(), "县级联网恢复码，第 %d 个人的一张 / recovery code of the county, sheet of person %d: ", i+1, i+1)
+		fmt.Fprint(c.OutOrStdout(), say("县级联网恢复码，第 %d 个人的一张：", "recovery code of the county, sheet of person %d: ", i+1))
 		line, err := in.ReadString('\n')
 		if sheets[i] = strings.TrimSpace(line); sheets[i] == "" {
-			return "", errors.Join(errors.New("恢复码要两张，没有做任何改动 / the code takes two sheets, nothing was changed"), err)
+			return "", errors.Join(errorf("恢复码要两张，没有做任何改动", "the code takes two sheets, nothing was changed"), err)
 		}
 	}
 	return strings.Join(sheets, "\n"), nil
@@ -122,43 +118,36 @@ func askCode(c *cobra.Command) (string, error) {
 
 // askConsent stands for askCode on the box of a county that never made a code.
 func askConsent(c *cobra.Command) (string, error) {
-	fmt.Fprint(c.OutOrStdout(), "本县没有恢复码，在县中心这台上不需要它；恢复后请立即执行 county code。按回车继续，Ctrl-C 退出 / "+
-		"the county has no recovery code and its own box needs none; run \"county code\" right afterwards. Enter goes on, Ctrl-C leaves: ")
+	fmt.Fprint(c.OutOrStdout(), pick("本县没有恢复码，在县中心这台上不需要它；恢复后请立即执行 county code。按回车继续，Ctrl-C 退出：",
+		"the county has no recovery code and its own box needs none; run \"county code\" right afterwards. Enter goes on, Ctrl-C leaves: "))
 	line, err := bufio.NewReader(c.InOrStdin()).ReadString('\n')
 	if answer := strings.ToLower(strings.TrimSpace(line)); err != nil || answer != "" && answer != "y" && answer != "yes" {
-		return "", errors.Join(errors.New("没有做任何改动 / nothing was changed"), err)
+		return "", errors.Join(errorf("没有做任何改动", "nothing was changed"), err)
 	}
 	return "none", nil
 }
 
 func printPlan(out io.Writer, p api.CountyRecovery) error {
 	w := tabwriter.NewWriter(out, 0, 4, 2, ' ', 0)
-	fmt.Fprintln(w, "单位 organisation\t箱号 box\t县序 has the order up to\t待送 waits")
+	tell(w, "单位\t箱号\t县序\t待送", "organisation\tbox\thas the order up to\twaits")
 	for _, r := range p.Reached {
 		mark := ""
 		if r.Origin == p.Survivor {
-			mark = "  ← 从这台继续 / the county goes on from here"
+			mark = pick("  ← 从这台继续", "  ← the county goes on from here")
 		}
 		fmt.Fprintf(w, "%s %s\t%.8s\t%d\t%d%s\n", r.Organisation, r.Name, r.Origin, r.Applied, r.Waits, mark)
 	}
 	for _, r := range p.Missing {
-		fmt.Fprintf(w, "%s %s\t%.8s\t联系不到 out of reach\t\n", r.Organisation, r.Name, r.Origin)
+		tell(w, "%s %s\t%.8s\t联系不到\t", "%s %s\t%.8s\tout of reach\t", r.Organisation, r.Name, r.Origin)
 	}
 	if err := w.Flush(); err != nil {
 		return err
 	}
-	fmt.Fprintf(
-		out,
-		"将开始第 %d 代。缺席的机器以后回来会自动并入，它们写下的工作会补报。\n"+
-			"Generation %d would begin. Boxes that are missing move over when they come back, and what they wrote comes in.\n",
-		p.Generation,
-		p.Generation,
-	)
+	tell(out, "将开始第 %d 代。缺席的机器以后回来会自动并入，它们写下的工作会补报。",
+		"Generation %d would begin. Boxes that are missing move over when they come back, and what they wrote comes in.", p.Generation)
 	if p.SeatLost {
-		fmt.Fprintln(
-			out,
-			"县中心这台也联系不到：如果它也损坏了，请加 --seat 由这台接管县席位。\nThe county's own box is out of reach too: if it is lost, add --seat to take its seat.",
-		)
+		tell(out, "县中心这台也联系不到：如果它也损坏了，请加 --seat 由这台接管县席位。",
+			"The county's own box is out of reach too: if it is lost, add --seat to take its seat.")
 	}
 	return nil
 }
@@ -174,14 +163,13 @@ func awaitSeat(c *cobra.Command, door *control.Client) error {
 			return err
 		}
 		if s.Governs {
-			fmt.Fprintln(c.OutOrStdout(), "本机现在持有县席位 / this box has the county's seat now")
+			tell(c.OutOrStdout(), "本机现在持有县席位", "this box has the county's seat now")
 			return awaitServing(c, c.Flag("data").Value.String(), control.Standing{Custodian: s.Organisation},
-				"县里的人员现在可以在本机登录 / the county's people can sign in here now")
+				pick("县里的人员现在可以在本机登录", "the county's people can sign in here now"))
 		}
 		if time.Now().After(end) {
-			return errors.New(
-				"县席位还没有移到本机，请过几分钟再看 county status / this box does not have the county's seat yet, look at county status in some minutes",
-			)
+			return errorf("县席位还没有移到本机，请过几分钟再看 county status",
+				"this box does not have the county's seat yet, look at county status in some minutes")
 		}
 		select {
 		case <-time.After(time.Second / 4):
@@ -225,26 +213,9 @@ func followRecovery(c *cobra.Command, door *control.Client, p api.CountyRecovery
 			sum, boxes = sum+n, boxes+1
 		}
 	}
-	fmt.Fprintf(
-		out,
-		"县级联网已恢复到第 %d 代，从县序 %d 继续；%d 台中 %d 台已并入；%d 台补报了 %d 项。\n",
-		p.Generation,
-		p.Reached[0].Applied,
-		len(p.Reached),
-		moved,
-		boxes,
-		sum,
-	)
-	fmt.Fprintf(
-		out,
-		"The county goes on in generation %d from place %d; %d of %d boxes have moved over; %d operations of %d boxes came in again.\n",
-		p.Generation,
-		p.Reached[0].Applied,
-		moved,
-		len(p.Reached),
-		sum,
-		boxes,
-	)
+	tell(out, "县级联网已恢复到第 %d 代，从县序 %d 继续；%d 台已并入，共 %d 台；补报了 %d 项，来自 %d 台。",
+		"The county goes on in generation %d from place %d; %d of %d boxes have moved over; %d operations of %d boxes came in again.",
+		p.Generation, p.Reached[0].Applied, moved, len(p.Reached), sum, boxes)
 	printVotes(out, c.Flag("data").Value.String(), p)
 	return nil
 }
@@ -252,14 +223,14 @@ func followRecovery(c *cobra.Command, door *control.Client, p api.CountyRecovery
 // printVotes says which box votes after a recovery. Votes can be changed only there, since it leads.
 func printVotes(out io.Writer, dir string, p api.CountyRecovery) {
 	voter := p.Reached[0]
-	fmt.Fprintf(out, "现在只有%[1]s（%.8[2]s）一台有表决权，由它牵头 / only %[1]s (%.8[2]s) votes now, and it leads\n", voter.Name, voter.Origin)
+	tell(out, "现在只有%s（%.8s）一台有表决权，由它牵头", "only %s (%.8s) votes now, and it leads", voter.Name, voter.Origin)
 	isCounty := func(r api.CountyReach) bool { return len(r.Organisation) == 6 }
 	if at := slices.IndexFunc(p.Reached, isCounty); at > 0 && !p.SeatLost {
-		fmt.Fprintf(out, "县中心没有表决权了。要交回，请在%[1]s的机器上执行 / the county's box has lost its vote. To give it back, run on the box of %[1]s:\n"+
-			"  fengqiao county promote %.8[2]s\n  fengqiao county transfer-leader %.8[2]s\n"+
-			"再在县中心执行 / then on the county's box:\n  fengqiao county demote %.8[3]s\n", voter.Name, p.Reached[at].Origin, voter.Origin)
+		tell(out, "县中心没有表决权了。要交回，请在%s的机器上执行：", "the county's box has lost its vote. To give it back, run on the box of %s:", voter.Name)
+		fmt.Fprintf(out, "  fengqiao county promote %.8s\n  fengqiao county transfer-leader %.8[1]s\n", p.Reached[at].Origin)
+		tell(out, "再在县中心执行：\n  fengqiao county demote %.8s", "then on the county's box:\n  fengqiao county demote %.8s", voter.Origin)
 		return
 	}
-	fmt.Fprintf(out, "请尽快在那一台上再给两台表决权（BOX 换成单位代码）/ on that box, let two more vote soon, with their codes as BOX: %s\n",
+	tell(out, "请尽快在那一台上再给两台表决权（BOX 换成单位代码）：%s", "on that box, let two more vote soon, with their codes as BOX: %s",
 		commandLine(dir, "county promote", "BOX"))
 }

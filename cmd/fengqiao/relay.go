@@ -16,7 +16,7 @@ import (
 )
 
 func relayCommand() *cobra.Command {
-	c := &cobra.Command{Use: "relay", Short: "线路长期不通时，用 U 盘送达 / carry a township's work on a stick"}
+	c := &cobra.Command{Use: "relay", Short: "线路长期不通时，用 U 盘送达 / carry a township's work on a USB drive"}
 	c.AddCommand(relayExport(), relayImport())
 	return c
 }
@@ -27,7 +27,7 @@ func relayExport() *cobra.Command {
 	c := &cobra.Command{
 		Use: "export",
 		Short: "把县里还没有的操作写成一个文件；--agreed 反过来，把县里已商定的带给断网的乡镇 / " +
-			"write what the county lacks into a file, or with --agreed what a township without a line lacks",
+			"write this box's unsent changes into a transfer file",
 		Args: cobra.NoArgs,
 		RunE: func(c *cobra.Command, _ []string) error {
 			return throughDoor(c, dir, func(door *control.Client) error {
@@ -42,44 +42,28 @@ func relayExport() *cobra.Command {
 				if err != nil {
 					return err
 				}
+				bringIn := commandLine("DIR", "relay import", "FILE")
 				if what.Agreed {
-					fmt.Fprintf(
-						c.OutOrStdout(),
-						"已写好县里商定的内容，到第 %d 条 / written, all that the county agreed on up to entry %d: %s\n"+
-							"带到断网乡镇的机器上 / on the box without a line: fengqiao relay import --data DIR FILE\n",
-						s.Applied,
-						s.Applied,
-						to,
-					)
+					tell(c.OutOrStdout(), "已写好县里商定的内容，到第 %d 条：%s\n带到断网乡镇的机器上：%s",
+						"written, all that the county agreed on up to entry %d: %s\non the box without a line: %s", s.Applied, to, bringIn)
 					return nil
 				}
-				fmt.Fprintf(
-					c.OutOrStdout(),
-					"已写好，本机待送 %d 项 / written, %d operations of this box wait: %s\n"+
-						"带到本县任何一台有线路的机器上 / on any box of the county that has a line: fengqiao relay import --data DIR FILE\n"+
-						"文件已加密，可重复导出、重复读入 / it is sealed, and both may be repeated\n"+
-						"要把县里的新内容带回来，请在县中心执行 / to bring back what is new in the county, there: "+
-						"fengqiao relay export --data DIR --agreed --from %d --to DIR\n",
-					s.WaitsOut,
-					s.WaitsOut,
-					to,
-					s.Applied,
-				)
+				tell(c.OutOrStdout(), "已写好，本机待送 %d 项：%s\n带到本县任何一台有线路的机器上：%s",
+					"written, %d operations of this box wait: %s\non any box of the county that has a line: %s", s.WaitsOut, to, bringIn)
+				tell(c.OutOrStdout(), "文件已加密，可重复导出、重复读入\n要把县里的新内容带回来，请在县中心执行：%s",
+					"it is sealed, and both may be repeated\nto bring back what is new in the county, there: %s",
+					commandLine("DIR", "relay export", "--agreed", "--from", fmt.Sprint(s.Applied), "--to", "DIR"))
 				return nil
 			})
 		},
 	}
 	dataFlag(c, &dir)
-	c.Flags().StringVar(&to, "to", "", "写到哪个目录（U 盘）或文件 / directory (a stick) or file")
-	c.Flags().
-		BoolVar(&what.Agreed, "agreed", false,
-			"在县中心使用：把县里商定的内容带给断网的乡镇 / what the county agreed on, for a township whose line is down; at the county's box")
-	c.Flags().
-		Uint64Var(&what.From, "from", 0,
-			"与 --agreed 合用：该乡镇已有到第几条；不写则全部导出 / with --agreed: the entry that the township has; everything when not given")
-	if err := c.MarkFlagRequired("to"); err != nil {
-		panic(err) // the flag stands a line above
-	}
+	c.Flags().StringVar(&to, "to", "", "写到哪个目录（U 盘）或文件 / directory or file to write")
+	c.Flags().BoolVar(&what.Agreed, "agreed", false,
+		"在县中心使用：把县里商定的内容带给断网的乡镇 / at the county's box: write the county's changes instead, for a township that is offline")
+	c.Flags().Uint64Var(&what.From, "from", 0,
+		"与 --agreed 合用：该乡镇已有到第几条；不写则全部导出 / with --agreed: the last entry that the township has; by default all are written")
+	require(c, "to")
 	return c
 }
 
@@ -102,27 +86,14 @@ func relayImport() *cobra.Command {
 					return err
 				}
 				if got.Operations == 0 {
-					fmt.Fprintf(
-						c.OutOrStdout(),
-						"县里商定的内容已补上 %d 条 / %d entries that the county agreed on are new here\n",
-						got.Agreed,
-						got.Agreed,
-					)
+					tell(c.OutOrStdout(), "县里商定的内容已补上 %d 条", "%d entries that the county agreed on are new here", got.Agreed)
 					return nil
 				}
-				from := strings.Join(got.From, "、")
-				fmt.Fprintf(
-					c.OutOrStdout(),
-					"读入 %d 项，其中 %d 项是新的，来自：%s；会自动上报县里 / %d operations, %d of them new, from %s; they go to the county by themselves\n",
-					got.Operations,
-					got.New,
-					from,
-					got.Operations,
-					got.New,
-					from,
-				)
+				tell(c.OutOrStdout(), "读入 %d 项，其中 %d 项是新的，来自：%s；会自动上报县里",
+					"%d operations, %d of them new, from %s; they go to the county by themselves",
+					got.Operations, got.New, strings.Join(got.From, pick("、", ", ")))
 				if got.Refused > 0 {
-					fmt.Fprintf(c.OutOrStdout(), "%d 项没有收下，原因见本机日志 / %d were not taken, the log says why\n", got.Refused, got.Refused)
+					tell(c.OutOrStdout(), "%d 项没有收下，原因见本机日志", "%d were not taken, the log says why", got.Refused)
 				}
 				return nil
 			})

@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"context"
 	"errors"
-	"fmt"
 	"io"
 	"os"
 
@@ -46,7 +45,7 @@ func backupRestore() *cobra.Command {
 			var r backup.Report
 			var unmoved error
 			_, err = handOver(dir, func() (err error) {
-				r, err = restore(c.Context(), args[0], secret, dir, percent("恢复 / restore"))
+				r, err = restore(c.Context(), args[0], secret, dir, percent(pick("恢复", "restore")))
 				statusLine("")
 				if err != nil {
 					return errors.Join(err, discardKey(key))
@@ -64,7 +63,7 @@ func backupRestore() *cobra.Command {
 	}
 	dataFlag(c, &dir)
 	keyPlaceFlag(c, &place)
-	c.Flags().BoolVar(&trial, "trial", false, "演练副本：不与外界联系，也不制作备份 / a copy for trials and training that contacts nobody and makes no backups")
+	c.Flags().BoolVar(&trial, "trial", false, "演练副本：不与外界联系，也不制作备份 / make a training copy that contacts nobody and makes no backups")
 	return c
 }
 
@@ -75,7 +74,7 @@ func placeRestoredKey(c *cobra.Command, dir string, to identity.Place) error {
 		err = id.MoveKey(to)
 	}
 	if err != nil {
-		return fmt.Errorf("已恢复，但密钥没能移出数据目录，请执行 / restored, but the keys were not moved out; run fengqiao key move: %w", err)
+		return errorf("已恢复，但密钥没能移出数据目录，请执行 fengqiao key move：%w", "restored, but the keys were not moved out; run fengqiao key move: %w", err)
 	}
 	printPlace(c.ErrOrStderr(), to)
 	return nil
@@ -87,18 +86,17 @@ func printRestored(out io.Writer, r backup.Report, dir string, trial bool) error
 		return err
 	}
 	made := r.Header.Created.Local().Format("2006-01-02 15:04")
-	fmt.Fprintf(out, "已恢复 / restored: %s, %s, %d 文件 files\n", r.Header.Organisation, made, r.Files)
+	tell(out, "已恢复：%s，%s，%d 个文件", "restored: %s, %s, %d files", r.Header.Organisation, made, r.Files)
 	if trial {
-		fmt.Fprintln(out, "这是演练副本，不与外界联系。其中是真实的个人信息，用完请删除这个目录。\n"+
+		tell(out, "这是演练副本，不与外界联系。其中是真实的个人信息，用完请删除这个目录。",
 			"This is a trial copy and contacts nobody. It holds real personal data, so delete the directory after use.")
 	} else {
-		fmt.Fprintf(out, "%s 以后办理的内容不在这份备份里。/ Work done after %[1]s is not in this backup.\n", made)
+		tell(out, "%s 以后办理的内容不在这份备份里。", "Work done after %s is not in this backup.", made)
 	}
-	fmt.Fprintf(out, "下一步 / next:\n  1. %s\n", start)
-	fmt.Fprintf(out, "  2. 用浏览器打开，用原来的账号登录 / open it and sign in as before: https://%s/app\n", reachable(":"+port))
+	tell(out, "下一步：\n  1. %s", "next:\n  1. %s", start)
+	tell(out, "  2. 用浏览器打开，用原来的账号登录：https://%s/app", "  2. open it and sign in as before: https://%s/app", reachable(":"+port))
 	if !trial {
-		fmt.Fprintln(out, "  3. 系统管理员在“运行状态”页逐项核对 / "+
-			"as system administrator, go through the list on the page Health")
+		tell(out, "  3. 系统管理员在“运行状态”页逐项核对", "  3. as system administrator, go through the list on the page Health")
 	}
 	return nil
 }
@@ -151,6 +149,6 @@ func acrossRestore(dir *string, serve func(*cobra.Command, []string) error) func
 }
 
 // restoreSteps stand on an emergency sheet that the terminal prints.
-const restoreSteps = `机器坏了：在新机器上装好安装包，插上备份盘，以 root 执行 / to restore: install the package, plug in the backup drive, and run as root
-  fengqiao init; systemctl start fengqiao; fengqiao setup-code
-再打开 https://新机器的地址:8443/setup，选“从备份恢复” / then open https://ADDRESS:8443/setup and choose "Restore a backup"`
+var restoreSteps = say("机器坏了：在新机器上装好安装包，插上备份盘，以 root 执行\n  %s\n再打开 https://新机器的地址:8443/setup，选“从备份恢复”",
+	"to restore: install the package, plug in the backup drive, and run as root\n  %s\n"+
+		`then open https://ADDRESS:8443/setup and choose "Restore a backup"`, "fengqiao init; systemctl start fengqiao; fengqiao setup-code")

@@ -25,7 +25,7 @@ import (
 
 func initCommand() *cobra.Command {
 	var dir, place string
-	c := &cobra.Command{Use: "init", Short: "新建一台 / make a new box", Args: cobra.NoArgs, RunE: func(c *cobra.Command, _ []string) error {
+	c := &cobra.Command{Use: "init", Short: "新建一台 / create a new box", Args: cobra.NoArgs, RunE: func(c *cobra.Command, _ []string) error {
 		var key identity.Place
 		next, err := handOver(dir, func() (err error) {
 			if _, err := identity.PlaceOf(identityDir(dir)); !errors.Is(err, identity.ErrNone) {
@@ -47,8 +47,9 @@ func initCommand() *cobra.Command {
 			return err
 		}
 		printPlace(c.ErrOrStderr(), key) // Also whoever discards the output has to learn of this file.
-		fmt.Fprintf(c.OutOrStdout(), "已在 %s 新建。下一步 / next: %s\n", dir, next)
-		fmt.Fprintf(c.OutOrStdout(), "然后在浏览器打开 / then open in a browser: https://%s/setup\n它要的设置码 / for the code that it asks for: %s\n",
+		tell(c.OutOrStdout(), "已在 %s 新建。下一步：%s", "made a box in %s; next: %s", dir, next)
+		tell(c.OutOrStdout(), "然后在浏览器打开：https://%s/setup\n取得它要的设置码：%s",
+			"then open in a browser: https://%s/setup\nfor the code that it asks for: %s",
 			reachable(":"+pagesPort), commandLine(dir, "setup-code"))
 		return nil
 	}}
@@ -103,21 +104,18 @@ func serveCommand() *cobra.Command {
 	}}
 	c.RunE = acrossRestore(&dir, c.RunE)
 	dataFlag(c, &dir)
-	c.Flags().StringVar(&listen, "listen", "127.0.0.1:8080", "网页的监听地址和端口 / address to answer on")
-	c.Flags().StringVar(&level, "log", "info", "日志详细程度：debug、info、warn 或 error / debug, info, warn or error")
+	c.Flags().StringVar(&listen, "listen", "127.0.0.1:8080", "网页的监听地址和端口 / address and port of the pages")
+	c.Flags().StringVar(&level, "log", "info", "日志详细程度：debug、info、warn 或 error / log level: debug, info, warn or error")
 	c.Flags().BoolVar(&own, "tls", false, "用本机自己的根证书提供 HTTPS / serve HTTPS under the box's own root certificate")
-	c.Flags().
-		StringSliceVar(&hosts, "host", nil, "本机的其他名称和地址，与 --tls 合用；内网以外的只能在首次启动时写明 / "+
-			"further names and addresses of the box in its LAN, with --tls; others than private ones are fixed at the first start")
+	c.Flags().StringSliceVar(&hosts, "host", nil, "本机的其他名称和地址，与 --tls 合用；内网以外的只能在首次启动时写明 / "+
+		"more names and addresses of the box, for --tls; public ones can be given only at the first start")
 	c.Flags().StringVar(&cert, "cert", "", "其他机构签发的证书链（PEM），代替 --tls / certificate chain of another authority (PEM), instead of --tls")
-	c.Flags().StringVar(&key, "key", "", "该证书的密钥（PEM） / its key (PEM)")
-	c.Flags().
-		StringVar(&window, "window", "", "同时在这个内网地址开群众窗口 / open the window for the public too, at this address of the LAN")
-	c.Flags().
-		StringVar(&mirror, "journal-mirror", "", "第二块盘上的空目录，日志同时写入，设置一次即记住；off 表示只用一块盘 / "+
-			"empty directory on a second disk that takes the journal too; remembered; \"off\" goes on with one disk")
+	c.Flags().StringVar(&key, "key", "", "该证书的密钥（PEM） / private key of that certificate (PEM)")
+	c.Flags().StringVar(&window, "window", "", "同时在这个内网地址开群众窗口 / also run the portal, at this LAN address")
+	c.Flags().StringVar(&mirror, "journal-mirror", "", "第二块盘上的空目录，日志同时写入，设置一次即记住；off 表示只用一块盘 / "+
+		"empty directory on a second disk for a copy of the journal; remembered until set to \"off\"")
 	c.Flags().IPSliceVar(&gateways, "tls-gateway", nil, "本机前面 TLS 网关的 IP 地址，只采信它的 X-Forwarded-For / "+
-		"IP address of a TLS gateway in front of the box; only its X-Forwarded-For is believed")
+		"IP address of a TLS gateway in front of the box; only its X-Forwarded-For is trusted")
 	c.Flags().Var(&monitors, "metrics-from", "除本机外还可以读 /metrics 的地址或网段，如 10.0.0.7,10.1.0.0/24 / "+
 		"addresses or networks that may read /metrics besides loopback, such as 10.0.0.7,10.1.0.0/24")
 	c.MarkFlagsRequiredTogether("cert", "key")
@@ -163,14 +161,19 @@ func greet(out io.Writer, n *node.Node, secure *node.TLS, at net.Addr) {
 	}
 	fmt.Fprintf(out, "Fengqiao %s\n  %s\n", version, url)
 	if tcp, ok := at.(*net.TCPAddr); ok && secure == nil && !tcp.IP.IsLoopback() {
-		fmt.Fprintln(out, "  注意：口令和个人信息在局域网里明文传输，请加上 --tls / passwords and personal data cross the LAN unencrypted: add --tls")
+		tell(out, "  注意：口令和个人信息在局域网里明文传输，请加上 --tls", "  passwords and personal data cross the LAN unencrypted: add --tls")
 	}
 	if secure != nil && secure.Own != nil {
-		fmt.Fprintf(out, "  根证书 / root certificate: %s/ca.crt   SHA-256 %s\n", url, certs.Fingerprint(secure.Own.Root()))
+		tell(out, "  根证书：%s/ca.crt   SHA-256 %s", "  root certificate: %s/ca.crt   SHA-256 %s", url, certs.Fingerprint(secure.Own.Root()))
 	}
 	if n.Box.SetupNeeded() {
-		fmt.Fprintf(out, "  首次设置 / first run: %s/setup   设置码 / setup code: %s  (30 min)\n", url, n.Box.SetupCode())
+		tell(out, "  首次设置：%s/setup   %s", "  first run: %s/setup   %s", url, setupCodeLine(n.Box.SetupCode()))
 	}
+}
+
+// setupCodeLine has the English label under every locale, because scripts that set up boxes look for it.
+func setupCodeLine(code string) string {
+	return say("设置码 / setup code: %s （30 分钟内有效）", "setup code: %s  (30 min)", code)
 }
 
 // transport is how the box serves: plain, under its own root, or under a

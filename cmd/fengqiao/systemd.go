@@ -48,14 +48,8 @@ func patiently(every time.Duration, o node.Options, open func(node.Options) (*no
 		for {
 			select {
 			case <-tick.C:
-				notify(
-					fmt.Sprintf(
-						"EXTEND_TIMEOUT_USEC=%d\nSTATUS=正在启动，已读入日志中的 %d 项操作 / starting, %d operations of the journal read",
-						3*every.Microseconds(),
-						read.Load(),
-						read.Load(),
-					),
-				)
+				status := say("正在启动，已读入日志中的 %d 项操作", "starting, %d operations of the journal read", read.Load())
+				notify(fmt.Sprintf("EXTEND_TIMEOUT_USEC=%d\nSTATUS=%s", 3*every.Microseconds(), status))
 			case <-opened:
 				return
 			}

@@ -23,16 +23,16 @@ import (
 
 // importLists are the commands below import and the lists that they bring.
 var importLists = []struct{ use, list, short string }{
-	{"villages", "villages", "村（社区），不需要区划代码 / villages, with or without official codes"},
-	{"stations", "stations", "站所和网格 / stations and grids"},
-	{"committees", "committees", "调解委员会 / mediation committees"},
-	{"people", "people", "人员账号 / people who may sign in"},
-	{"rosters", "rosters", "排班表 / duty rosters"},
-	{"cases", "mediation", "历史事项，默认为调解案件 / old matters, mediation cases unless --kind says otherwise"},
+	{"villages", "villages", "村（社区），不需要区划代码 / import villages, with or without official codes"},
+	{"stations", "stations", "站所和网格 / import stations and grids"},
+	{"committees", "committees", "调解委员会 / import mediation committees"},
+	{"people", "people", "人员账号 / import accounts"},
+	{"rosters", "rosters", "排班表 / import duty rosters"},
+	{"cases", "mediation", "历史事项 / import old matters"},
 }
 
 func importCommand() *cobra.Command {
-	c := &cobra.Command{Use: "import", Short: "导入（CSV、XLSX）/ import lists"}
+	c := &cobra.Command{Use: "import", Short: "导入（CSV、XLSX） / import lists"}
 	c.AddCommand(importDivisions(), importMap(), importUndo(), moveInCommand())
 	for _, l := range importLists {
 		c.AddCommand(importList(l.use, l.list, l.short))
@@ -44,7 +44,7 @@ func importMap() *cobra.Command {
 	var dir string
 	c := &cobra.Command{
 		Use:   "map FILE",
-		Short: "大屏离线底图（PMTiles 图片瓦片）/ a base map for walls (PMTiles of images)",
+		Short: "大屏离线底图（PMTiles 图片瓦片） / import a base map for walls (PMTiles of images)",
 		Args:  cobra.ExactArgs(1),
 		RunE: func(c *cobra.Command, args []string) error {
 			f, err := os.Open(args[0])
@@ -57,7 +57,7 @@ func importMap() *cobra.Command {
 				if err := door.Call(c.Context(), "map", nil, f, &m); err != nil {
 					return err
 				}
-				fmt.Fprintf(c.OutOrStdout(), "底图已启用 / base map in force: %d MiB\n", m.Size>>20)
+				tell(c.OutOrStdout(), "底图已启用：%d MiB", "base map in force: %d MiB", m.Size>>20)
 				return nil
 			})
 		},
@@ -71,7 +71,7 @@ func importDivisions() *cobra.Command {
 	var in control.Divisions
 	c := &cobra.Command{
 		Use:   "divisions FILE",
-		Short: "区划表 / a list of divisions",
+		Short: "区划表 / import administrative divisions",
 		Args:  cobra.ExactArgs(1),
 		RunE: func(c *cobra.Command, args []string) error {
 			data, err := os.ReadFile(args[0])
@@ -89,11 +89,10 @@ func importDivisions() *cobra.Command {
 						return err
 					}
 				}
-				fmt.Fprintf(c.OutOrStdout(), "区划 / divisions: 县 %d，乡镇 %d，村（社区）%d；新增 %d，变更 %d，未变 %d\n",
+				tell(c.OutOrStdout(), "区划：县 %d，乡镇 %d，村（社区）%d；新增 %d，变更 %d，未变 %d",
+					"divisions: counties %d, townships %d, villages %d; new %d, changed %d, unchanged %d",
 					n.Levels[domain.LevelCounty], n.Levels[domain.LevelTownship], n.Levels[domain.LevelVillage], n.New, n.Changed, n.Same)
-				for _, note := range n.Notes {
-					fmt.Fprintf(c.OutOrStdout(), "  注意 / note: %s\n", note)
-				}
+				printNotes(c.OutOrStdout(), n.Notes)
 				return nil
 			})
 		},
@@ -106,8 +105,8 @@ func importDivisions() *cobra.Command {
 // readingFlags say how a table is read.
 func readingFlags(c *cobra.Command, dry *bool, columns, words *map[string]string) {
 	c.Flags().BoolVar(dry, "dry-run", false, "只检查，不写入 / check without writing")
-	c.Flags().StringToStringVar(columns, "column", nil, "表头=字段，对应不对时写明 / header=field, where the guess is wrong")
-	c.Flags().StringToStringVar(words, "word", nil, "写法=含义，说明表中不认识的写法 / word=meaning, for a word of the table that is not known")
+	c.Flags().StringToStringVar(columns, "column", nil, "表头=字段，对应不对时写明 / header=field, to correct the guess")
+	c.Flags().StringToStringVar(words, "word", nil, "写法=含义，说明表中不认识的写法 / word=meaning, to explain an unknown word")
 }
 
 func importList(use, list, short string) *cobra.Command {
@@ -139,12 +138,12 @@ func importList(use, list, short string) *cobra.Command {
 		})
 	}}
 	dataFlag(c, &dir)
-	c.Flags().StringVar(&user, "user", "", "以谁的权限办理（用户名） / user under whose rights it is done")
+	c.Flags().StringVar(&user, "user", "", "以谁的权限办理（用户名） / account whose rights apply")
 	readingFlags(c, &dry, &columns, &words)
-	c.Flags().BoolVar(&skipWrong, "skip-wrong", false, "有错误的行不导入，其余照常导入 / import the right rows without the wrong ones")
+	c.Flags().BoolVar(&skipWrong, "skip-wrong", false, "有错误的行不导入，其余照常导入 / skip rows with errors and import the rest")
 	if use == "cases" {
 		c.Flags().StringVar(&list, "kind", list, "事项种类：mediation、event、petition 等 / kind of matter: mediation, event, petition, …")
-		c.Flags().StringVar(&files, "files", "", "“附件”列所写扫描件的 ZIP 或文件夹 / ZIP or folder of the scans that the column 附件 names")
+		c.Flags().StringVar(&files, "files", "", "“附件”列所写扫描件的 ZIP 或文件夹 / ZIP or folder with the scans that the table names")
 	}
 	return c
 }
@@ -177,57 +176,62 @@ func report(out io.Writer, dir string, job api.Import, dry bool) error {
 		fmt.Fprintf(out, "  %-24s → %-20s %s\n", col.Header, col.Field, samples)
 	}
 	for _, a := range job.Asides {
-		fmt.Fprintf(out, "  第 %d 行不导入 / row %d is left out（%s）：%s\n", a.Row, a.Row, a.Why, a.Text)
+		tell(out, "  第 %d 行不导入（%s）：%s", "  row %d is left out (%s): %s", a.Row, a.Why, a.Text)
 	}
 	for _, e := range job.Errors {
-		place := fmt.Sprintf("第 %d 行", e.Row)
-		if e.Column > 0 {
-			place += fmt.Sprintf(" 第 %d 列（%s）", e.Column, e.Header)
-		}
-		fmt.Fprintf(out, "  %s：%s\n", place, e.Message)
+		printMistake(out, e)
 	}
 	reportQuestions(out, job)
-	for _, note := range job.Notes {
-		fmt.Fprintf(out, "  注意 / note: %s\n", note)
-	}
+	printNotes(out, job.Notes)
 	if f := job.Files; f != nil {
-		fmt.Fprintf(out, "附件 / attachments: %d 个，其中 %d 个有行引用 / of them named by rows\n", f.Count, f.Used)
+		tell(out, "附件：%d 个，其中 %d 个有行引用", "attachments: %d, %d of them named by rows", f.Count, f.Used)
 		for _, name := range f.Unused {
-			fmt.Fprintf(out, "  没有行引用 / named by no row: %s\n", name)
+			tell(out, "  没有行引用：%s", "  named by no row: %s", name)
 		}
 	}
 	switch {
 	case job.ErrorCount > 0 && job.State != "checked" && job.State != "done":
-		return fmt.Errorf("%d 处错误，没有导入任何一行 / %d errors, nothing was imported", job.ErrorCount, job.ErrorCount)
+		return errorf("%d 处错误，没有导入任何一行", "%d errors, nothing was imported", job.ErrorCount)
 	case dry:
-		fmt.Fprintf(out, "试导通过：%d 行 / dry run: %d rows are right\n", job.Rows, job.Rows)
+		tell(out, "试导通过：%d 行", "dry run: %d rows are right", job.Rows)
 		return nil
 	}
 	if job.Live { // Its notes say what came of the rows, and it has no undo.
 		return nil
 	}
+	printPasswords(out, job)
+	tell(out, "已导入 %d 行，撤销用：%s", "%d rows imported, take back with: %s", job.Done, commandLine(dir, "import undo", "--", job.ID))
+	return nil
+}
+
+func printNotes(out io.Writer, notes []string) {
+	for _, note := range notes {
+		tell(out, "  注意：%s", "  note: %s", note)
+	}
+}
+
+func printMistake(out io.Writer, e api.ImportError) {
+	if e.Column > 0 {
+		tell(out, "  第 %d 行 第 %d 列（%s）：%s", "  row %d, column %d (%s): %s", e.Row, e.Column, e.Header, e.Message)
+	} else {
+		tell(out, "  第 %d 行：%s", "  row %d: %s", e.Row, e.Message)
+	}
+}
+
+func printPasswords(out io.Writer, job api.Import) {
 	for _, p := range job.FirstPasswords {
-		fmt.Fprintf(out, "  %s  %s  初始密码 / first password: %s\n", p.Username, p.Name, p.Password)
+		tell(out, "  %s  %s  初始密码：%s", "  %s  %s  first password: %s", p.Username, p.Name, p.Password)
 	}
 	if len(job.FirstPasswords) > 0 {
-		fmt.Fprintln(out, "初始密码只显示这一次，请当面交给本人，首次登录须修改 / first passwords are shown once; hand them over in person")
+		tell(out, "初始密码只显示这一次，请当面交给本人，首次登录须修改", "first passwords are shown once; hand them over in person")
 	}
-	fmt.Fprintf(
-		out,
-		"已导入 %d 行，撤销用 / %d rows imported, take back with: fengqiao import undo --data %s -- %s\n",
-		job.Done,
-		job.Done,
-		quoted(dir),
-		job.ID,
-	)
-	return nil
 }
 
 func importUndo() *cobra.Command {
 	var dir, user string
 	c := &cobra.Command{
 		Use:   "undo ID",
-		Short: "撤销一次导入，有人办理过的行保留 / take an import back; rows worked on since stay",
+		Short: "撤销一次导入，有人办理过的行保留 / undo an import, except rows changed since",
 		Args:  cobra.ExactArgs(1),
 		RunE: func(c *cobra.Command, args []string) error {
 			return throughDoor(c, dir, func(door *control.Client) error {
@@ -236,15 +240,15 @@ func importUndo() *cobra.Command {
 					return err
 				}
 				for _, r := range job.Touched {
-					fmt.Fprintf(c.OutOrStdout(), "  保留 / kept: %s %s\n", r.Number, r.ID)
+					tell(c.OutOrStdout(), "  保留：%s %s", "  kept: %s %s", r.Number, r.ID)
 				}
-				fmt.Fprintln(c.OutOrStdout(), "已撤销 / undone")
+				tell(c.OutOrStdout(), "已撤销", "undone")
 				return nil
 			})
 		},
 	}
 	dataFlag(c, &dir)
-	c.Flags().StringVar(&user, "user", "", "以谁的权限办理（用户名） / user under whose rights it is done")
+	c.Flags().StringVar(&user, "user", "", "以谁的权限办理（用户名） / account whose rights apply")
 	return c
 }
 
@@ -253,11 +257,11 @@ func exportCommand() *cobra.Command {
 	var book, withAccusations bool
 	c := &cobra.Command{
 		Use:   "export",
-		Short: "导出全部清单，可再导入 / export every list, full values, to be imported again",
+		Short: "导出全部清单，可再导入 / export all lists unmasked, in a form that can be imported",
 		Args:  cobra.NoArgs,
 		RunE: func(c *cobra.Command, _ []string) error {
 			if reason == "" { // scripts go on as they are; the auditor sees the gap
-				fmt.Fprintln(c.ErrOrStderr(), "没有写明原因，审计中将留空；请用 --reason 写明 / no reason given, the audit will lack it: use --reason")
+				tell(c.ErrOrStderr(), "没有写明原因，审计中将留空；请用 --reason 写明", "no reason given, the audit will lack it: use --reason")
 			}
 			return throughDoor(c, dir, func(door *control.Client) error {
 				what := control.Export{List: kind, Reason: reason, WithoutAccusations: !withAccusations}
@@ -269,23 +273,18 @@ func exportCommand() *cobra.Command {
 		},
 	}
 	dataFlag(c, &dir)
-	c.Flags().
-		StringVar(&kind, "kind", "", "只导一种清单：divisions、stations、committees、people、rosters、event、mediation 等 / "+
-			"one list: divisions, stations, committees, people, rosters, event, mediation, …")
-	c.Flags().StringVar(&reason, "reason", "", "导出原因，记入审计 / why it is exported, for the audit")
+	c.Flags().StringVar(&kind, "kind", "", "只导一种清单：divisions、stations、committees、people、rosters、event、mediation 等 / "+
+		"one list: divisions, stations, committees, people, rosters, event, mediation, …")
+	c.Flags().StringVar(&reason, "reason", "", "导出原因，记入审计 / reason for the audit log")
 	c.Flags().BoolVar(&withAccusations, "with-accusations", false, "同时导出检举控告，其中有检举人的姓名和电话 / "+
-		"include accusations, which hold their informers' names and telephones")
+		"include accusations, with their informers' names and telephones")
 	c.Flags().Bool("without-accusations", false, "不导出检举控告；不写也是这样 / leave accusations out, which is the default")
 	c.MarkFlagsMutuallyExclusive("with-accusations", "without-accusations")
-	c.Flags().
-		StringVar(&to, "to", "", "全部导出时写新目录；与 --kind 合用时写文件：.csv 供程序用，.xlsx 供人用 / "+
-			"new directory for everything; with --kind a file, .csv for programs or .xlsx for people")
-	c.Flags().
-		BoolVar(&book, "xlsx", false, "目录里写工作簿，可用 Excel、WPS 修改；它们会改坏 CSV 中的长数字 / "+
-			"workbooks in the directory, to be worked on in Excel or WPS, which damage long numbers in a CSV")
-	if err := c.MarkFlagRequired("to"); err != nil {
-		panic(err)
-	}
+	c.Flags().StringVar(&to, "to", "", "全部导出时写新目录；与 --kind 合用时写文件：.csv 供程序用，.xlsx 供人用 / "+
+		"new directory for everything; with --kind a file, .csv for programs or .xlsx for people")
+	c.Flags().BoolVar(&book, "xlsx", false, "目录里写工作簿，可用 Excel、WPS 修改；它们会改坏 CSV 中的长数字 / "+
+		"write workbooks, because Excel and WPS damage long numbers in CSV files")
+	require(c, "to")
 	return c
 }
 
@@ -320,7 +319,7 @@ func exportName(i int, list, format string) string {
 
 func exportOne(c *cobra.Command, door *control.Client, what control.Export, to string) error {
 	if _, err := os.Lstat(to); err == nil {
-		return fmt.Errorf("%s 已经存在，不覆盖 / exists and is not overwritten", to)
+		return errorf("%s 已经存在，不覆盖", "%s exists and is not overwritten", to)
 	}
 	what.Format = strings.TrimPrefix(filepath.Ext(to), ".")
 	var accusations int
@@ -331,14 +330,14 @@ func exportOne(c *cobra.Command, door *control.Client, what control.Export, to s
 	if err != nil {
 		return err
 	}
-	fmt.Fprintf(c.OutOrStdout(), "已导出 / exported: %s\n", to)
+	tell(c.OutOrStdout(), "已导出：%s", "exported: %s", to)
 	switch {
 	case accusations > 0 && what.WithoutAccusations:
-		fmt.Fprintf(c.ErrOrStderr(), "%s：另有 %d 件检举控告及相关记录没有导出，迁往新机器时请加 --with-accusations / "+
-			"accusations left out: %[2]d, related records counted; a move to a new box needs --with-accusations\n", what.List, accusations)
+		tell(c.ErrOrStderr(), "%s：另有 %d 件检举控告及相关记录没有导出，迁往新机器时请加 --with-accusations",
+			"%s: accusations left out: %d, related records counted; a move to a new box needs --with-accusations", what.List, accusations)
 	case accusations > 0:
-		fmt.Fprintf(c.ErrOrStderr(), "%s：其中有 %d 件检举控告及相关记录，请勿交给他人 / "+
-			"accusations included: %[2]d, related records counted; give this file to nobody else\n", what.List, accusations)
+		tell(c.ErrOrStderr(), "%s：其中有 %d 件检举控告及相关记录，请勿交给他人",
+			"%s: accusations included: %d, related records counted; give this file to nobody else", what.List, accusations)
 	}
 	return nil
 }
@@ -348,7 +347,7 @@ func userCommand() *cobra.Command {
 	var dir string
 	reset := &cobra.Command{
 		Use:   "reset-password NAME",
-		Short: "重置密码 / give a new first password",
+		Short: "重置密码 / issue a new first password",
 		Args:  cobra.ExactArgs(1),
 		RunE: func(c *cobra.Command, args []string) error {
 			return throughDoor(c, dir, func(door *control.Client) error {
@@ -356,7 +355,7 @@ func userCommand() *cobra.Command {
 				if err := door.Call(c.Context(), "reset-password", control.Name{Name: args[0]}, nil, &password); err != nil {
 					return err
 				}
-				fmt.Fprintf(c.OutOrStdout(), "%s 的新初始密码 / new first password: %s （登录后须修改 / must be changed）\n", args[0], password)
+				tell(c.OutOrStdout(), "%s 的新初始密码：%s （登录后须修改）", "%s has a new first password: %s (must be changed)", args[0], password)
 				return nil
 			})
 		},
@@ -371,7 +370,7 @@ func userCommand() *cobra.Command {
 				if err := door.Call(c.Context(), "unlock", control.Name{Name: args[0]}, nil, &struct{}{}); err != nil {
 					return err
 				}
-				fmt.Fprintf(c.OutOrStdout(), "%s 已解锁 / unlocked\n", args[0])
+				tell(c.OutOrStdout(), "%s 已解锁", "%s unlocked", args[0])
 				return nil
 			})
 		},
@@ -379,14 +378,14 @@ func userCommand() *cobra.Command {
 	dataFlag(unlock, &dir)
 	factor := &cobra.Command{
 		Use:   "reset-second-factor NAME",
-		Short: "重置两步验证，手机和备用码都丢失时用 / remove the second factor of somebody who lost phone and recovery codes",
+		Short: "重置两步验证，手机和备用码都丢失时用 / remove a second factor whose phone and recovery codes are lost",
 		Args:  cobra.ExactArgs(1),
 		RunE: func(c *cobra.Command, args []string) error {
 			return throughDoor(c, dir, func(door *control.Client) error {
 				if err := door.Call(c.Context(), "reset-second-factor", control.Name{Name: args[0]}, nil, &struct{}{}); err != nil {
 					return err
 				}
-				fmt.Fprintf(c.OutOrStdout(), "%s 的两步验证已重置，请用密码登录后重新设置 / second factor removed; sign in and set it up again\n", args[0])
+				tell(c.OutOrStdout(), "%s 的两步验证已重置，请用密码登录后重新设置", "%s: second factor removed; sign in and set it up again", args[0])
 				return nil
 			})
 		},
@@ -402,12 +401,12 @@ func setupCodeCommand() *cobra.Command {
 	var dir string
 	c := &cobra.Command{
 		Use:   "setup-code",
-		Short: "重新取得首次设置码 / a new code for the first set-up",
+		Short: "重新取得首次设置码 / print a new code for the first set-up",
 		Args:  cobra.NoArgs,
 		RunE: func(c *cobra.Command, _ []string) error {
-			door, err := control.Dial(dir)
+			door, err := dial(dir)
 			if errors.Is(err, control.ErrClosed) {
-				return errors.New("本机没有在运行，请先启动服务 / the box is not running, start the service first")
+				return errorf("本机没有在运行，请先启动服务", "the box is not running, start the service first")
 			}
 			if err != nil {
 				return err
@@ -416,7 +415,7 @@ func setupCodeCommand() *cobra.Command {
 			if err := door.Call(c.Context(), "setup-code", nil, nil, &code); err != nil {
 				return err
 			}
-			fmt.Fprintf(c.OutOrStdout(), "设置码 / setup code: %s （30 min）\n", code)
+			fmt.Fprintln(c.OutOrStdout(), setupCodeLine(code))
 			return nil
 		},
 	}
@@ -438,22 +437,15 @@ func sheetCommand() *cobra.Command {
 					return err
 				}
 				out := c.OutOrStdout()
-				fmt.Fprintf(
-					out,
-					"密钥封存单 / emergency sheet  %s %s\n备份密钥 / key of the backups:\n  %s\n应急码，每个用一次 / break-glass codes, each works once:\n",
-					s.Name,
-					s.Organisation,
-					strings.Join(s.Secret, " "),
-				)
+				tell(out, "密钥封存单  %s %s\n备份密钥：\n  %s\n应急码，每个用一次：",
+					"emergency sheet  %s %s\nkey of the backups:\n  %s\nbreak-glass codes, each works once:",
+					s.Name, s.Organisation, strings.Join(s.Secret, " "))
 				for _, code := range s.Codes {
 					fmt.Fprintf(out, "  %s\n", code)
 				}
 				fmt.Fprintln(out, restoreSteps)
-				fmt.Fprintln(
-					out,
-					"只显示这一次。请抄录或打印后封存；此前的备份仍须用旧密钥封存单打开，请立即重新备份。\n"+
-						"Shown once. Copy and seal it; earlier archives still need the old sheet, make a new one now.",
-				)
+				tell(out, "只显示这一次。请抄录或打印后封存；此前的备份仍须用旧密钥封存单打开，请立即重新备份。",
+					"Shown once. Copy and seal it; earlier archives still need the old sheet, make a new one now.")
 				return nil
 			})
 		},
@@ -509,16 +501,16 @@ func clockSource() *cobra.Command {
 		},
 	}
 	dataFlag(c, &dir)
-	c.Flags().BoolVar(&compared, "compared", false, "刚刚已人工核对过时钟 / a person compared the clock just now")
+	c.Flags().BoolVar(&compared, "compared", false, "刚刚已人工核对过时钟 / confirm that you have just checked the clock")
 	return c
 }
 
 func printClock(c *cobra.Command, s api.ClockState) {
-	source := "本机时钟 / own clock"
+	source := pick("本机时钟", "own clock")
 	if s.Source == "ntp" {
 		source = s.Server
 	}
-	fmt.Fprintf(c.OutOrStdout(), "%s  时间源 / source: %s\n%s\n", time.UnixMilli(s.ServerTime).Format(time.DateTime), source, s.Text)
+	tell(c.OutOrStdout(), "%s  时间源：%s\n%s", "%s  source: %s\n%s", time.UnixMilli(s.ServerTime).Format(time.DateTime), source, s.Text)
 	if s.Problem != "" {
 		fmt.Fprintln(c.OutOrStdout(), s.Problem)
 	}
@@ -553,7 +545,7 @@ func checkCommand() *cobra.Command {
 	var deep bool
 	c := &cobra.Command{
 		Use:   "check",
-		Short: "核查数据 / verify journal, store, counters, attachments, audit",
+		Short: "核查数据 / verify the journal, store, counters, attachments and audit log",
 		Args:  cobra.NoArgs,
 		RunE: func(c *cobra.Command, _ []string) error {
 			r, err := check(c, dir, deep)
@@ -561,24 +553,14 @@ func checkCommand() *cobra.Command {
 				return err
 			}
 			out := c.OutOrStdout()
-			fmt.Fprintf(
-				out,
-				"\n日志 / journal: %d 操作 operations, %d 组 groups\n"+
-					"数据库 / store: %d 记录 records, %d 索引 index keys, %d 计数 counters\n附件 / attachments: %d\n审计 / audit: %d\n摘要 / digest: %s\n",
-				r.Operations,
-				r.Groups,
-				r.Store.Records,
-				r.Store.Keys,
-				r.Store.Counters,
-				r.Blobs,
-				r.Audit,
-				r.Store.Digest,
-			)
+			tell(out, "\n日志：%d 项操作，%d 组\n数据库：%d 条记录，%d 个索引项，%d 个计数\n附件：%d\n审计：%d\n摘要：%s",
+				"\njournal: %d operations, %d groups\nstore: %d records, %d index keys, %d counters\nattachments: %d\naudit: %d\ndigest: %s",
+				r.Operations, r.Groups, r.Store.Records, r.Store.Keys, r.Store.Counters, r.Blobs, r.Audit, r.Store.Digest)
 			if deep {
-				fmt.Fprintf(out, "密封内容 / sealed: %d 可读 readable, %d 已销毁 erased\n", r.Opened, r.Erased)
+				tell(out, "密封内容：%d 项可读，%d 项已销毁", "sealed: %d readable, %d erased", r.Opened, r.Erased)
 			}
 			if r.Awaited > 0 {
-				fmt.Fprintf(out, "%d 份附件还在从其他设备取回 / attachments are still to come from other boxes\n", r.Awaited)
+				tell(out, "%d 份附件还在从其他设备取回", "%d attachments are still to come from other boxes", r.Awaited)
 			}
 			for _, p := range r.Problems {
 				fmt.Fprintln(out, "[-]", p)
@@ -587,7 +569,7 @@ func checkCommand() *cobra.Command {
 				printRepair(out, dir)
 				return errDamage
 			}
-			fmt.Fprintln(out, "[+] 全部完好 / everything is whole")
+			tell(out, "[+] 全部完好", "[+] everything is whole")
 			return nil
 		},
 	}
@@ -599,18 +581,12 @@ func checkCommand() *cobra.Command {
 // check asks the running box; one that does not run is not opened before
 // its files are proved.
 func check(c *cobra.Command, dir string, deep bool) (r service.CheckReport, err error) {
-	if _, derr := control.Dial(dir); errors.Is(derr, control.ErrClosed) {
+	if _, derr := dial(dir); errors.Is(derr, control.ErrClosed) {
 		if err := ownDirectory(dir); err != nil {
 			return r, err
 		}
-		return node.Check(
-			c.Context(),
-			dir,
-			service.CheckOptions{
-				Deep:     deep,
-				Progress: func(stage string, done, _ int64) { fmt.Fprintf(c.ErrOrStderr(), "\r%s %d", stage, done) },
-			},
-		)
+		progress := func(stage string, done, _ int64) { fmt.Fprintf(c.ErrOrStderr(), "\r%s %d", stageName(stage), done) }
+		return node.Check(c.Context(), dir, service.CheckOptions{Deep: deep, Progress: progress, Lang: language})
 	}
 	err = throughDoor(c, dir, func(door *control.Client) error {
 		return door.Call(c.Context(), "check", control.Check{Deep: deep}, nil, &r)

@@ -41,7 +41,7 @@ func runSuccessor() error {
 		return err
 	}
 	err = syscall.Exec(path, os.Args, os.Environ())
-	return upgrade.Refuse("%s 不能运行（%v）。请安装更新的安装包，或以 root 执行：fengqiao upgrade back",
+	return errorf("%s 不能运行（%v）。请安装更新的安装包，或以 root 执行：fengqiao upgrade back",
 		"%s cannot be run (%v). Install a newer package, or run as root: fengqiao upgrade back", path, err)
 }
 
@@ -66,7 +66,7 @@ func upgradeTrust() *cobra.Command {
 			}
 			key, err := upgrade.Pinned(programsDir)
 			if err == nil {
-				fmt.Fprintf(c.OutOrStdout(), "已登记。请与发布者公布的指纹核对 / pinned; compare this with the fingerprint that the publisher gave:\n%s\n",
+				tell(c.OutOrStdout(), "已登记。请与发布者公布的指纹核对：\n%s", "pinned; compare this with the fingerprint that the publisher gave:\n%s",
 					upgrade.Fingerprint(key))
 			}
 			return err
@@ -76,7 +76,7 @@ func upgradeTrust() *cobra.Command {
 
 func asRoot(err error) error {
 	if errors.Is(err, os.ErrPermission) && os.Geteuid() != 0 {
-		return fmt.Errorf("请以 root 执行 / run this as root: %w", err)
+		return errorf("请以 root 执行：%w", "run this as root: %w", err)
 	}
 	return err
 }
@@ -105,7 +105,7 @@ func upgradeInstall() *cobra.Command {
 				return err
 			}
 			if stageOnly {
-				fmt.Fprintf(c.OutOrStdout(), "版本 %s 已就绪，请在“县级联网”页面上继续 / version %[1]s is staged; go on at the page County\n", now.Staged)
+				tell(c.OutOrStdout(), "版本 %s 已就绪，请在“县级联网”页面上继续", "version %s is staged; go on at the page County", now.Staged)
 				return nil
 			}
 			return followUpgrade(c, dir, now)
@@ -126,18 +126,18 @@ func followUpgrade(c *cobra.Command, dir string, now api.Upgrade) error {
 		}
 		select {
 		case <-c.Context().Done():
-			return errors.New("升级仍在继续，查看结果 / the upgrade goes on; to see how it ends: fengqiao upgrade status")
+			return errorf("升级仍在继续，查看结果：fengqiao upgrade status", "the upgrade goes on; to see how it ends: fengqiao upgrade status")
 		case <-time.After(time.Second):
 		}
 		var next api.Upgrade
-		door, err := control.Dial(dir)
+		door, err := dial(dir)
 		if err == nil {
 			err = door.Call(c.Context(), "upgrade", nil, nil, &next)
 		}
 		if err == nil {
 			now, heard = next, time.Now()
 		} else if time.Since(heard) > 3*time.Minute {
-			return fmt.Errorf("本机没有恢复运行，请查看 / the box has not come back, see: journalctl -u fengqiao-upgrade -u fengqiao: %w", err)
+			return errorf("本机没有恢复运行，请查看 %s：%w", "the box has not come back, see: %s: %w", "journalctl -u fengqiao-upgrade -u fengqiao", err)
 		}
 	}
 	if now.Trouble {
@@ -154,15 +154,15 @@ func upgradeStatus() *cobra.Command {
 		Args:  cobra.NoArgs,
 		RunE: func(c *cobra.Command, _ []string) error {
 			out := c.OutOrStdout()
-			fmt.Fprintln(out, "版本 / version:", version)
+			tell(out, "版本：%s", "version: %s", version)
 			key, err := upgrade.Pinned(programsDir)
 			if err != nil {
 				return err
 			}
-			fmt.Fprintln(out, "公钥指纹 / key:", upgrade.Fingerprint(key))
+			tell(out, "公钥指纹：%s", "key: %s", upgrade.Fingerprint(key))
 			s, err := upgrade.ReadState(programsDir)
 			if s.Step != "" {
-				fmt.Fprintln(out, time.UnixMilli(s.At).Format(time.DateTime), s.Message.ZH, "/", s.Message.EN)
+				fmt.Fprintln(out, time.UnixMilli(s.At).Format(time.DateTime), s.Message.In(language))
 			}
 			return err
 		},
@@ -183,6 +183,9 @@ func installerCommand(use, short string, do func(*upgrade.Installer, context.Con
 	var dir string
 	c := &cobra.Command{Use: use, Short: short, Args: cobra.NoArgs, RunE: func(c *cobra.Command, _ []string) error {
 		in := &upgrade.Installer{Dir: programsDir, Data: dir, Packaged: version, Systemctl: systemctl, Log: c.OutOrStdout()}
+		if use != "run" { // That one writes to the journal.
+			in.Lang = language
+		}
 		return asRoot(do(in, c.Context()))
 	}}
 	dataFlag(c, &dir)
@@ -199,7 +202,7 @@ func systemctl(ctx context.Context, args ...string) error {
 func upgradeKeygen() *cobra.Command {
 	return &cobra.Command{
 		Use:   "keygen NAME",
-		Short: "发布者用：生成密钥 NAME.key 和公钥 NAME.pub / for the publisher: make the key NAME.key and its public half NAME.pub",
+		Short: "发布者用：生成密钥 NAME.key 和公钥 NAME.pub / for the publisher: create the key pair NAME.key and NAME.pub",
 		Args:  cobra.ExactArgs(1),
 		RunE: func(c *cobra.Command, args []string) error {
 			private, public, err := upgrade.NewKey()
@@ -216,8 +219,8 @@ func upgradeKeygen() *cobra.Command {
 			}
 			key, err := upgrade.PublicKey(public)
 			if err == nil {
-				fmt.Fprintf(c.OutOrStdout(),
-					"请离线保管 %s.key，公布 %[1]s.pub 和它的指纹 / keep %[1]s.key offline; publish %[1]s.pub and its fingerprint:\n%s\n",
+				tell(c.OutOrStdout(), "请离线保管 %s.key，公布 %[1]s.pub 和它的指纹：\n%s",
+					"keep %s.key offline; publish %[1]s.pub and its fingerprint:\n%s",
 					args[0], upgrade.Fingerprint(key))
 			}
 			return err
@@ -253,12 +256,12 @@ func upgradeSign() *cobra.Command {
 			for _, p := range m.Programs {
 				fmt.Fprintf(c.OutOrStdout(), "%s  %s  %d MiB\n", m.Version, p.Architecture, p.Size>>20)
 			}
-			fmt.Fprintln(c.OutOrStdout(), "已签名 / signed:", to)
+			tell(c.OutOrStdout(), "已签名：%s", "signed: %s", to)
 			return nil
 		},
 	}
 	c.Flags().StringVar(&keyPath, "key", "publisher.key", "发布者的私钥 / the publisher's private key")
-	c.Flags().StringVar(&release, "release", "", "这些程序的版本号，缺省为本程序的 / the version of the programs; this program's when left out")
-	c.Flags().StringVar(&to, "to", "", "写到哪个文件，缺省为 fengqiao_版本.upgrade / the file to write; fengqiao_VERSION.upgrade when left out")
+	c.Flags().StringVar(&release, "release", "", "这些程序的版本号，缺省为本程序的 / version of the programs; by default this program's")
+	c.Flags().StringVar(&to, "to", "", "写到哪个文件，缺省为 fengqiao_版本.upgrade / file to write; by default fengqiao_VERSION.upgrade")
 	return c
 }

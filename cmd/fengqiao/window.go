@@ -21,7 +21,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/certs"
 )
 
-// windowFlags say where a window listens.
+// windowFlags say where the portal listens.
 type windowFlags struct {
 	dir, people, boxes, cert, key, icp, police string
 
@@ -33,9 +33,9 @@ type windowFlags struct {
 // so a service can have it before an upgrade and keep it when that is taken back.
 const proxyVariable = "FENGQIAO_BEHIND_TLS_PROXY"
 
-const plainOnlyOnLoopback = "没有证书时，群众窗口的网页只在本机回环地址上提供。请加上 --cert 和 --key；前面另有 TLS 代理的，加上 --behind-tls-proxy / " +
-	"without a certificate the window serves its pages only on loopback: add --cert and --key, " +
-	"or --behind-tls-proxy if a TLS proxy on another machine stands in front of it"
+var errPlainOnlyOnLoopback = errorf("没有证书时，群众窗口的网页只在本机回环地址上提供。请加上 --cert 和 --key；前面另有 TLS 代理的，加上 --behind-tls-proxy",
+	"without a certificate the portal serves its pages only on loopback: add --cert and --key, "+
+		"or --behind-tls-proxy if a TLS proxy on another machine stands in front of it")
 
 // keepPlainOnLoopback prevents that what citizens write crosses a network unencrypted.
 // An address that somebody chose is refused, and the default one is replaced.
@@ -48,10 +48,10 @@ func (f *windowFlags) keepPlainOnLoopback(chosen bool, notes io.Writer) error {
 		return err
 	}
 	if chosen {
-		return errors.New(plainOnlyOnLoopback)
+		return errPlainOnlyOnLoopback
 	}
 	f.people = net.JoinHostPort("127.0.0.1", strconv.Itoa(at.Port))
-	fmt.Fprintln(notes, plainOnlyOnLoopback)
+	fmt.Fprintln(notes, errPlainOnlyOnLoopback)
 	return nil
 }
 
@@ -59,7 +59,7 @@ func windowCommand() *cobra.Command {
 	var f windowFlags
 	c := &cobra.Command{
 		Use:   "window",
-		Short: "群众窗口，放在防火墙前，里面没有能打开来件的密钥 / run the public window outside the firewall; it cannot decrypt messages",
+		Short: "群众窗口，放在防火墙前，里面没有能打开来件的密钥 / run the portal outside the firewall; it cannot decrypt messages",
 		Args:  cobra.NoArgs,
 		RunE: func(c *cobra.Command, _ []string) error {
 			if err := f.keepPlainOnLoopback(c.Flags().Changed("listen"), c.ErrOrStderr()); err != nil {
@@ -70,17 +70,17 @@ func windowCommand() *cobra.Command {
 				if f.cert != "" {
 					scheme = "https://"
 				}
-				fmt.Fprintf(c.OutOrStdout(), "Fengqiao %s 群众窗口 / window\n  网页 pages  %s\n  主机接入 boxes  %s\n"+
-					"  为单位取接入码（CODE 换成单位代码；有域名或代理时 --public 写群众用的网址）\n"+
-					"  invite an organisation, with its code as CODE; behind a domain name or a proxy, give that address as --public:\n    %s\n",
+				tell(c.OutOrStdout(), "枫桥 %s 群众窗口\n  网页  %s\n  主机接入  %s\n  为单位取接入码（CODE 换成单位代码；有域名或代理时 --public 写群众用的网址）：\n    %s",
+					"Fengqiao %s portal\n  pages  %s\n  boxes  %s\n"+
+						"  invite an organisation, with its code as CODE; behind a domain name or a proxy, give that address as --public:\n    %s",
 					version, people, boxes,
 					commandLine(f.dir, "window invite CODE", "--public", quoted(scheme+reachable(people.String())),
 						"--boxes", quoted(reachable(boxes.String()))))
 			})
 		},
 	}
-	c.Flags().StringVar(&f.dir, "data", "", "窗口自己的目录 / directory of the window")
-	needsData(c)
+	c.Flags().StringVar(&f.dir, "data", "", "窗口自己的目录 / directory of the portal")
+	require(c, "data")
 	c.Flags().StringVar(&f.people, "listen", "0.0.0.0:8090", "网页的监听地址和端口；既没有证书也没有 --behind-tls-proxy 时只能是回环地址，缺省为 127.0.0.1:8090 / "+
 		"address of the pages; with neither a certificate nor --behind-tls-proxy only loopback, by default 127.0.0.1:8090")
 	c.Flags().BoolVar(&f.proxied, "behind-tls-proxy", os.Getenv(proxyVariable) == "1", "前面有 TLS 代理，可以在任何地址上提供明文 HTTP / "+
@@ -89,9 +89,9 @@ func windowCommand() *cobra.Command {
 	c.Flags().Lookup("beside-box").Hidden = true
 	c.Flags().StringVar(&f.boxes, "boxes", "0.0.0.0:8091", "各单位主机接入的地址和端口 / address that boxes dial")
 	c.Flags().StringVar(&f.cert, "cert", "", "网页的证书链（PEM）；代理后面可以不写 / certificate chain of the pages (PEM); none behind a proxy")
-	c.Flags().StringVar(&f.key, "key", "", "该证书的密钥（PEM） / its key (PEM)")
-	c.Flags().StringVar(&f.icp, "icp", "", "ICP 备案号，显示在页脚 / ICP filing number, shown at the foot of the pages")
-	c.Flags().StringVar(&f.police, "police-filing", "", "公安备案号，显示在页脚 / police filing number, shown there too")
+	c.Flags().StringVar(&f.key, "key", "", "该证书的密钥（PEM） / private key of that certificate (PEM)")
+	c.Flags().StringVar(&f.icp, "icp", "", "ICP 备案号，显示在页脚 / ICP filing number for the footer")
+	c.Flags().StringVar(&f.police, "police-filing", "", "公安备案号，显示在页脚 / police filing number for the footer")
 	c.MarkFlagsRequiredTogether("cert", "key")
 	c.AddCommand(inviteCommand(), stickCommand())
 	return c
@@ -110,25 +110,23 @@ func stickCommand() *cobra.Command {
 			}
 			out := c.OutOrStdout()
 			for _, name := range e.In {
-				fmt.Fprintln(out, "已读入 / read:", name)
+				tell(out, "已读入：%s", "read: %s", name)
 			}
 			for name, why := range e.Refused {
-				fmt.Fprintf(out, "没有读入 / not read: %s: %s\n", name, sentence(why))
+				tell(out, "没有读入：%s：%s", "not read: %s: %s", name, sentence(why))
 			}
 			for code, n := range e.Out {
-				fmt.Fprintf(out, "已写出 / written: %s %d 件 / messages\n", code, n)
+				tell(out, "已写出：%s %d 件", "written: %s %d messages", code, n)
 			}
 			if err == nil && len(e.Out) == 0 {
-				fmt.Fprintln(out, "没有待取的来件 / no message waits")
+				tell(out, "没有待取的来件", "no message waits")
 			}
 			return err
 		},
 	}
-	c.Flags().StringVar(&dir, "data", "", "窗口自己的目录 / directory of the window")
-	c.Flags().StringVar(&boxes, "boxes", "127.0.0.1:8091", "运行中的窗口供主机接入的地址 / the running window's address for boxes")
-	if err := c.MarkFlagRequired("data"); err != nil {
-		panic(err)
-	}
+	c.Flags().StringVar(&dir, "data", "", "窗口自己的目录 / directory of the portal")
+	c.Flags().StringVar(&boxes, "boxes", "127.0.0.1:8091", "运行中的窗口供主机接入的地址 / the running portal's address for boxes")
+	require(c, "data")
 	return c
 }
 
@@ -148,18 +146,14 @@ func inviteCommand() *cobra.Command {
 				return err
 			}
 			fmt.Fprintf(c.OutOrStdout(), "%s\n", text)
-			fmt.Fprintln(c.ErrOrStderr(), "请该单位的系统管理员粘贴到：系统对接 → 群众窗口 / its system administrator pastes it under Integrations → Public window")
+			tell(c.ErrOrStderr(), "请该单位的系统管理员粘贴到：系统对接 → 群众窗口", "its system administrator pastes it under Integrations → Portal")
 			return nil
 		},
 	}
-	c.Flags().StringVar(&dir, "data", "", "窗口自己的目录 / directory of the window")
-	c.Flags().StringVar(&boxes, "boxes", "", "单位主机能连到的地址和端口 / address and port at which boxes reach the window")
-	c.Flags().StringVar(&public, "public", "", "群众打开的网址 / address that people open")
-	for _, name := range []string{"data", "boxes", "public"} {
-		if err := c.MarkFlagRequired(name); err != nil {
-			panic(err)
-		}
-	}
+	c.Flags().StringVar(&dir, "data", "", "窗口自己的目录 / directory of the portal")
+	c.Flags().StringVar(&boxes, "boxes", "", "单位主机能连到的地址和端口 / address and port at which boxes reach the portal")
+	c.Flags().StringVar(&public, "public", "", "群众打开的网址 / URL that citizens open")
+	require(c, "data", "boxes", "public")
 	return c
 }
 
@@ -192,8 +186,8 @@ func besideBox(dir, listen string) (windowFlags, error) {
 	}
 	ip := net.ParseIP(host)
 	if ip == nil || !ip.IsPrivate() && !ip.IsLoopback() {
-		return windowFlags{}, errors.New("--window 只能用内网地址；面向互联网请在另一台机器上运行 fengqiao window / " +
-			"takes an address of the LAN alone; towards the internet run fengqiao window on a machine of its own")
+		return windowFlags{}, errorf("--window 只能用内网地址；面向互联网请在另一台机器上运行 fengqiao window",
+			"--window takes only a LAN address; for the internet run fengqiao window on a machine of its own")
 	}
 	n, err := strconv.Atoi(port)
 	if err != nil {

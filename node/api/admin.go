@@ -291,6 +291,7 @@ type ImportQuestion struct {
 type ImportChoice struct {
 	Value string `json:"value"`
 	Title string `json:"title"`
+	ZH    string `json:"-"` // the Chinese title, by which a script may name it under any locale
 }
 
 // ImportAside is a row of the table that is no record, such as a total.
@@ -306,6 +307,7 @@ type ImportField struct {
 	Key      string `json:"key"`
 	Title    string `json:"title"`
 	Required bool   `json:"required"`
+	ZH       string `json:"-"` // as in ImportChoice
 }
 
 // ImportError is one wrong cell.

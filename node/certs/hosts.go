@@ -29,6 +29,19 @@ var (
 // hostName ends in a label with a letter; what does not is a mistyped address.
 var hostName = regexp.MustCompile(`^([a-z0-9_]([a-z0-9_-]*[a-z0-9_])?\.)*([a-z0-9_][a-z0-9_-]*)?[a-z]([a-z0-9_-]*[a-z0-9_])?$`)
 
+// hostError names what is neither a host name nor an address.
+type hostError string
+
+func (e hostError) Error() string { return e.In("zh") + " / " + e.In("en") }
+
+// In words the error in one language.
+func (e hostError) In(lang string) string {
+	if lang == "zh" {
+		return fmt.Sprintf("“%s”不是主机名或地址，应如 box.zz.gov.cn 或 59.202.10.5", string(e))
+	}
+	return fmt.Sprintf("%q is neither a name nor an address of a host, such as box.zz.gov.cn or 59.202.10.5", string(e))
+}
+
 // take parts names from addresses.
 func (a *Authority) take(hosts []string) error {
 	for _, h := range hosts {
@@ -38,8 +51,7 @@ func (a *Authority) take(hosts []string) error {
 		} else if hostName.MatchString(name) {
 			a.names = append(a.names, name)
 		} else {
-			return fmt.Errorf("“%s”不是主机名或地址，应如 box.zz.gov.cn 或 59.202.10.5 / "+
-				"%q is neither a name nor an address of a host, such as box.zz.gov.cn or 59.202.10.5", h, h)
+			return hostError(h)
 		}
 	}
 	return nil

@@ -193,7 +193,9 @@ func (p *process) importTable(ctx context.Context, o options, lines []string, fl
 
 // command runs one of the technician's commands on a box, and returns what it printed.
 func (p *process) command(ctx context.Context, o options, args ...string) (string, error) {
-	out, err := exec.CommandContext(ctx, o.binary, append(args, "--data", p.data)...).CombinedOutput()
+	cmd := exec.CommandContext(ctx, o.binary, append(args, "--data", p.data)...)
+	cmd.Env = append(cmd.Environ(), "LC_ALL=C")
+	out, err := cmd.CombinedOutput()
 	if err != nil {
 		err = fmt.Errorf("%s: %w: %.1000s", args[0], err, strings.TrimSpace(string(out)))
 	}

@@ -234,7 +234,7 @@ func (b *box) toolWith(typed string, args ...string) ([]byte, error) {
 // execute runs a command line and returns what it prints.
 func execute(typed string, line []string) ([]byte, error) {
 	cmd := exec.Command(line[0], line[1:]...)
-	cmd.Stdin = strings.NewReader(typed)
+	cmd.Stdin, cmd.Env = strings.NewReader(typed), append(os.Environ(), "LC_ALL=C")
 	var complaint bytes.Buffer
 	cmd.Stderr = &complaint
 	out, err := cmd.Output()

@@ -30,7 +30,8 @@ if [ "$(go env GOHOSTOS)/$(go env GOHOSTARCH)" != "linux/$ARCH" ]; then
 	writer=(env GOOS= GOARCH= go run ./cmd/fengqiao)
 fi
 # Debian's zsh reads vendor-completions, and that of other systems site-functions.
-for file in bash-completion/completions/fengqiao fish/vendor_completions.d/fengqiao.fish zsh/{vendor-completions,site-functions}/_fengqiao; do
+for file in bash-completion/completions/fengqiao fish/vendor_completions.d/fengqiao.fish \
+	zsh/{vendor-completions,site-functions}/_fengqiao; do
 	mkdir -p "$(dirname "$FILES/usr/share/$file")"
 	"${writer[@]}" completion "${file%%[-/]*}" >"$FILES/usr/share/$file"
 done

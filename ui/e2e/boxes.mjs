@@ -14,7 +14,7 @@ export const stopBoxes = () => Promise.all([...running].map((box) => box.stop())
 /** Runs a command of the program that listens on a port. */
 export function startBox(args, port, { program = bin, host = '127.0.0.1' } = {}) {
   assert(existsSync(program), `${program} is missing; the walks need "make bin/fengqiao-testclock"`)
-  const env = { ...process.env, FENGQIAO_SCAN_PRIORITY: 'normal' } // Other walks would starve the reader of scans.
+  const env = { ...process.env, LC_ALL: 'C', FENGQIAO_SCAN_PRIORITY: 'normal' } // Other walks would starve the reader of scans.
   const child = spawn(program, [...args, '--listen', `${host}:${port}`], { stdio: ['ignore', 'pipe', 'inherit'], env })
   const ended = new Promise((done) => child.once('exit', done)).finally(() => running.delete(box))
   let output = ''

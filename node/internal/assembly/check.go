@@ -38,11 +38,12 @@ type CheckReport struct {
 	before                    envelope.Head // of the group before it
 	keys                      hash.Hash     // of what is not erased
 	damaged                   []envelope.Hash
+	lang                      string
 }
 
 func (r *CheckReport) problem(err error) {
 	if err != nil && len(r.Problems) < 100 {
-		r.Problems = append(r.Problems, err.Error())
+		r.Problems = append(r.Problems, errs.In(err, r.lang))
 	}
 }
 
@@ -54,13 +55,14 @@ type CheckOptions struct {
 	Journals ledger.Journals // of a box that is not running
 	Deep     bool            // also open every sealed value and attachment
 	Progress CheckProgress
+	Lang     string // of the problems that are worded in two languages; "" for both
 }
 
 // Check verifies a box that is not running: chain and signatures of the
 // journal, checksums, lists and counters of the store by a recount, hashes
 // of attachments, the audit's chain. Damage is a problem in the report.
 func Check(ctx context.Context, dir string, o CheckOptions) (CheckReport, error) {
-	var r CheckReport
+	r := CheckReport{lang: o.Lang}
 	if o.Progress == nil {
 		o.Progress = func(string, int64, int64) {}
 	}
@@ -91,7 +93,7 @@ func Check(ctx context.Context, dir string, o CheckOptions) (CheckReport, error)
 // Check verifies the box while it works: everything that was answered when
 // it began. Imports and calendars wait for it.
 func (b *Box) Check(ctx context.Context, o CheckOptions) (CheckReport, error) {
-	var r CheckReport
+	r := CheckReport{lang: o.Lang}
 	if err := b.Lookup.FollowDeadlines(ctx); err != nil { // What an earlier release or calendar gave would not fit.
 		return r, err
 	}
@@ -325,17 +327,12 @@ func (r *CheckReport) checkMirror(
 	if err == nil && len(r.Problems) == 0 {
 		return nil
 	}
-	state := "完好 / is whole"
-	if err != nil {
-		state = err.Error()
+	if err == nil {
+		err = errs.Say("完好", "is whole")
 	}
-	return fmt.Errorf(
-		"日志的第二块盘 / second disk of the journal %s: %s. 一块盘上损坏的日志，用 serve --journal-mirror %s 启动一次即从另一块盘补回 / "+
-			"start once with it to bring back what is damaged on one disk from the other",
-		files.Mirror,
-		state,
-		files.Mirror,
-	)
+	return fmt.Errorf("%w %s: %w. %w", errs.Say("日志的第二块盘", "second disk of the journal"), files.Mirror, err, errs.Say(
+		"一块盘上损坏的日志，用 serve --journal-mirror %s 启动一次即从另一块盘补回",
+		"start once with serve --journal-mirror %s to bring back what is damaged on one disk from the other", files.Mirror))
 }
 
 // checkBlobs reads every attachment against the hash in its name.

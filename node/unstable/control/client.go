@@ -11,6 +11,8 @@ import (
 	"net/http"
 	"net/url"
 	"strconv"
+
+	"github.com/fengqiao/fengqiao/node/internal/lib/errs"
 )
 
 // Client speaks through the door of a running box.
@@ -19,6 +21,8 @@ type Client struct {
 	// Progress hears how far a call is, and at its end the zero Progress; nil
 	// hears nothing.
 	Progress func(Progress)
+	// Lang is the language of the texts in answers, "zh" or "en". With "" they are as programs know them: in both, or in Chinese.
+	Lang string
 }
 
 // Dial finds the running box in dir; ErrClosed when there is none.
@@ -51,9 +55,10 @@ func (c *Client) request(ctx context.Context, tool string, in any, body io.Reade
 		return nil, quiet(err)
 	}
 	req.Header.Set(inputLength, strconv.Itoa(len(args)))
+	req.Header.Set("Accept-Language", c.Lang)
 	res, err := c.http.Do(req)
 	if err == nil && res.StatusCode == http.StatusNotFound {
-		err = errors.Join(fmt.Errorf("正在运行的版本没有这项功能，请先重启服务 / the running release has no %s, restart it first", tool), res.Body.Close())
+		err = errors.Join(errs.Say("正在运行的版本没有 %s 这项功能，请先重启服务", "the running release has no %s, restart it first", tool), res.Body.Close())
 	}
 	return res, quiet(err)
 }
@@ -71,10 +76,8 @@ func quiet(err error) error {
 }
 
 func brokeOff(err error) error {
-	return fmt.Errorf(
-		"本机中断了应答，不知道是否已经办成：请先查看它的日志和现状 / the box broke off and it is not known whether this was done, see its log and how it stands: %w",
-		err,
-	)
+	return fmt.Errorf("%w: %w", errs.Say("本机中断了应答，不知道是否已经办成：请先查看它的日志和现状",
+		"the box broke off and it is not known whether this was done, see its log and how it stands"), err)
 }
 
 // Call has a tool work and reads its answer into out.

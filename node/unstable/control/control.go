@@ -8,6 +8,7 @@
 package control
 
 import (
+	"cmp"
 	"context"
 	"encoding/json"
 	"errors"
@@ -70,6 +71,9 @@ func (p *Problem) Error() string {
 	return p.Text.ZH + " / " + p.Text.EN
 }
 
+// In words the problem in one language. One that has no Chinese is given in English.
+func (p *Problem) In(lang string) string { return cmp.Or(p.Text.In(lang), p.Text.EN) }
+
 // sentences of errors that a technician can meet.
 var sentences = []struct {
 	err  error
@@ -117,14 +121,18 @@ func Explain(err error) *Problem {
 	case errors.As(err, &wrong) && len(wrong.Fields) > 0:
 		return &Problem{Text: wrong.Fields[0].Message}
 	case errors.As(err, &j), errors.As(err, &s), errors.As(err, &a):
-		return &Problem{Damage: true, Text: domain.Text{ZH: "数据已损坏，没有做任何改动：" + err.Error(), EN: "damage was found, nothing was changed"}}
+		return &Problem{Damage: true, Text: domain.Text(errs.Say("数据已损坏，没有做任何改动：%v", "damage was found, nothing was changed: %v", err))}
 	}
 	for _, known := range sentences {
 		if errors.Is(err, known.err) {
 			return &Problem{Text: known.text}
 		}
 	}
-	return &Problem{Text: domain.Text{EN: err.Error()}}
+	text := domain.Text{ZH: errs.In(err, "zh"), EN: errs.In(err, "en")}
+	if text.ZH == text.EN {
+		text.ZH = ""
+	}
+	return &Problem{Text: text}
 }
 
 // Options of the door.
@@ -178,6 +186,7 @@ func Handler(o Options) http.Handler {
 // call is one use of a tool.
 type call struct {
 	ctx  context.Context
+	lang string // see Client.Lang
 	args json.RawMessage
 	body io.Reader
 	out  *json.Encoder
@@ -191,7 +200,8 @@ func newCall(w http.ResponseWriter, r *http.Request) (*call, error) {
 		limit = maxStick
 	}
 	args, err := arguments(r)
-	return &call{ctx: r.Context(), args: args, body: http.MaxBytesReader(w, r.Body, limit), out: json.NewEncoder(w), push: rc.Flush}, err
+	return &call{ctx: r.Context(), lang: r.Header.Get("Accept-Language"), args: args, body: http.MaxBytesReader(w, r.Body, limit),
+		out: json.NewEncoder(w), push: rc.Flush}, err
 }
 
 var errArguments = errors.New("control: arguments that cannot be read")

@@ -162,7 +162,7 @@ func (t tools) county() map[string]func(*call) (any, error) {
 			}
 			return plan, err
 		}),
-		"county-status": with(t, func(_ *call, o County, _ struct{}) (any, error) { return o.Status("") }),
+		"county-status": with(t, func(c *call, o County, _ struct{}) (any, error) { return o.Status(c.lang) }),
 		"county-remove": with(t, func(c *call, o County, in Standing) (any, error) {
 			return done("county_remove", in.Box, o.Remove(c.ctx, in.Box, in.Revoked))
 		}),

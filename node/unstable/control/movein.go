@@ -49,7 +49,7 @@ func (t tools) addToMove(c *call) (any, error) {
 	if err != nil {
 		return nil, err
 	}
-	caller, err := t.caller(in.User)
+	caller, err := t.caller(c, in.User)
 	if err != nil {
 		return nil, err
 	}
@@ -66,7 +66,7 @@ func (t tools) addMoveFiles(c *call) (any, error) {
 	if err := json.Unmarshal(c.args, &in); err != nil {
 		return nil, err
 	}
-	caller, err := t.caller(in.User)
+	caller, err := t.caller(c, in.User)
 	if err != nil {
 		return nil, err
 	}
@@ -78,7 +78,7 @@ func (t tools) moveIn(c *call) (any, error) {
 	if err := json.Unmarshal(c.args, &in); err != nil {
 		return nil, err
 	}
-	caller, err := t.caller(in.User)
+	caller, err := t.caller(c, in.User)
 	if err != nil {
 		return nil, err
 	}
@@ -102,8 +102,8 @@ func (t tools) moveIn(c *call) (any, error) {
 	out, err := t.bringMove(c, caller)
 	left := func(l api.MoveInList) bool { return !slices.Contains(ownLists, l.Kind) && l.State != "done" }
 	if err == nil && out.Problem == "" && slices.ContainsFunc(out.Lists, left) {
-		out.Problem = "事项和排班还没有导入：请用 --user 写明以谁的名义导入（值班员等有权的账号），再执行一次 / " +
-			"matters and rosters are left: run it again with --user and a duty officer or another account with the right"
+		out.Problem = errs.Say("事项和排班还没有导入：请用 --user 写明以谁的名义导入（值班员等有权的账号），再执行一次",
+			"matters and rosters are left: run it again with --user and a duty officer or another account with the right").In(c.lang)
 	}
 	return out, err
 }
@@ -133,7 +133,7 @@ func (t tools) nameColumns(caller policy.Caller, columns map[string]string) erro
 		own := map[string]string{}
 		for heading, field := range columns {
 			if slices.ContainsFunc(job.Columns, func(c api.ImportColumn) bool { return c.Header == heading }) &&
-				slices.ContainsFunc(job.Fields, func(f api.ImportField) bool { return f.Key == field || f.Title == field }) {
+				slices.ContainsFunc(job.Fields, func(f api.ImportField) bool { return slices.Contains([]string{f.Key, f.Title, f.ZH}, field) }) {
 				own[heading] = field
 			}
 		}

@@ -8,7 +8,9 @@ type RestoreReview = upkeep.RestoreReview
 // RestoreAnswer names what no longer holds.
 type RestoreAnswer = upkeep.RestoreAnswer
 
-func (t tools) reviewRestore(*call) (any, error) { return t.o.Box.System.Upkeep.ReviewRestore("zh") }
+func (t tools) reviewRestore(c *call) (any, error) {
+	return t.o.Box.System.Upkeep.ReviewRestore(c.lang)
+}
 
 func (t tools) answerRestore(c *call) (any, error) {
 	var in RestoreAnswer

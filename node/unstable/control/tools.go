@@ -1,6 +1,7 @@
 package control
 
 import (
+	"cmp"
 	"encoding/json"
 	"errors"
 	"fmt"
@@ -65,13 +66,14 @@ type Export struct {
 	WithoutAccusations bool `json:",omitempty"`
 }
 
-func (t tools) caller(user string) (policy.Caller, error) {
+func (t tools) caller(c *call, user string) (caller policy.Caller, err error) {
 	if user == "" {
-		c := t.o.Box.Matters.Technician()
-		c.Lang = "zh"
-		return c, nil
+		caller = t.o.Box.Matters.Technician()
+	} else {
+		caller, err = t.o.Box.System.People.ActAs(user)
 	}
-	return t.o.Box.System.People.ActAs(user)
+	caller.Lang = cmp.Or(c.lang, "zh")
+	return caller, err
 }
 
 func (t tools) search(c *call) (any, error) {
@@ -79,7 +81,7 @@ func (t tools) search(c *call) (any, error) {
 	if _, err := c.read(&in); err != nil {
 		return nil, err
 	}
-	caller, err := t.caller(in.User)
+	caller, err := t.caller(c, in.User)
 	if err != nil {
 		return nil, err
 	}
@@ -102,7 +104,7 @@ func (t tools) divisions(c *call) (any, error) {
 	if err != nil {
 		return nil, err
 	}
-	caller, err := t.caller("")
+	caller, err := t.caller(c, "")
 	if err != nil {
 		return nil, err
 	}
@@ -147,7 +149,7 @@ func (t tools) importList(c *call) (any, error) {
 			},
 		}
 	}
-	caller, err := t.caller(in.User)
+	caller, err := t.caller(c, in.User)
 	if err != nil {
 		return nil, err
 	}
@@ -167,14 +169,8 @@ func (t tools) importList(c *call) (any, error) {
 	return t.commit(c, caller, job.ID)
 }
 
-// mapColumns takes a field by its title too, and says how to name one where
-// the guess is not enough.
+// mapColumns says how to name a field where the guess is not enough.
 func (t tools) mapColumns(caller policy.Caller, job api.Import, columns, words map[string]string) (api.Import, error) {
-	for header, field := range columns {
-		if i := slices.IndexFunc(job.Fields, func(f api.ImportField) bool { return f.Title == field }); i >= 0 {
-			columns[header] = job.Fields[i].Key
-		}
-	}
 	checked, err := t.o.Box.System.Lists.MapImport(caller, job.ID, columns)
 	if err == nil && len(words) > 0 {
 		checked, err = t.o.Box.System.Lists.CheckImport(caller, job.ID,
@@ -191,14 +187,14 @@ func (t tools) mapColumns(caller policy.Caller, job api.Import, columns, words m
 		}
 		name := c.Header
 		if i := slices.IndexFunc(job.Fields, func(f api.ImportField) bool { return f.Key == c.Proposed }); i >= 0 {
-			name += "（也许是 / perhaps " + job.Fields[i].Title + "）"
+			name += errs.Say("（也许是%s）", " (perhaps %s)", job.Fields[i].Title).In(caller.Lang)
 		}
 		free = append(free, name)
 	}
 	text := wrong.Fields[0].Message
 	text.ZH += "：加上 --column 列名=字段；表中没有这一列的，请先补上。"
 	text.EN += " Add --column header=field, or the column to the table."
-	if names := strings.Join(free, "、"); names != "" {
+	if names := strings.Join(free, errs.Say("、", ", ").In(caller.Lang)); names != "" {
 		text.ZH += "还没有对应的列：" + names
 		text.EN += " Columns without a field: " + names
 	}
@@ -211,8 +207,8 @@ func answers(questions []api.ImportQuestion, words map[string]string) map[string
 	out := map[string]map[string]string{}
 	for _, q := range questions {
 		meaning, given := words[q.Value]
-		at := slices.IndexFunc(q.Choices, func(c api.ImportChoice) bool { return c.Title == meaning || c.Value == meaning })
-		if !given || at < 0 {
+		at := slices.IndexFunc(q.Choices, func(c api.ImportChoice) bool { return slices.Contains([]string{c.Title, c.ZH, c.Value}, meaning) })
+		if !given || meaning == "" || at < 0 {
 			continue
 		}
 		if out[q.Field] == nil {
@@ -248,7 +244,7 @@ func (t tools) undoImport(c *call) (any, error) {
 	if _, err := c.read(&in); err != nil {
 		return nil, err
 	}
-	caller, err := t.caller(in.User)
+	caller, err := t.caller(c, in.User)
 	if err != nil {
 		return nil, err
 	}
@@ -332,19 +328,19 @@ func (t tools) setupCode(*call) (any, error) {
 
 func (t tools) newSheet(c *call) (any, error) { return t.o.Box.NewSheet(c.ctx) }
 
-func (t tools) confirmClock(*call) (any, error) {
+func (t tools) confirmClock(c *call) (any, error) {
 	err := t.o.Box.ConfirmClock()
-	return t.o.Box.SetupState("zh"), err
+	return t.o.Box.SetupState(c.lang), err
 }
 
-func (t tools) clock(*call) (any, error) { return t.o.Box.System.Upkeep.ClockState("zh"), nil }
+func (t tools) clock(c *call) (any, error) { return t.o.Box.System.Upkeep.ClockState(c.lang), nil }
 
 func (t tools) setClock(c *call) (any, error) {
 	var in api.ClockInput
 	if _, err := c.read(&in); err != nil {
 		return nil, err
 	}
-	caller, err := t.caller("")
+	caller, err := t.caller(c, "")
 	if err != nil {
 		return nil, err
 	}
@@ -393,7 +389,7 @@ func (t tools) check(c *call) (any, error) {
 	if err := json.Unmarshal(c.args, &in); err != nil {
 		return nil, err
 	}
-	return t.o.Box.Check(c.ctx, assembly.CheckOptions{Deep: in.Deep, Progress: c.progress})
+	return t.o.Box.Check(c.ctx, assembly.CheckOptions{Deep: in.Deep, Progress: c.progress, Lang: c.lang})
 }
 
 func (t tools) backupPlan(*call) (any, error) { return t.o.Plan() }
@@ -421,27 +417,20 @@ func (t tools) archivesGone(c *call) (any, error) {
 	return struct{}{}, t.o.Box.Custody.RecordArchivesDestroyed(in.Names)
 }
 
-func (t tools) nightly(*call) (any, error) { return t.inBoth(t.o.Box.System.Upkeep.Nightly("zh")), nil }
-
-// inBoth has the terminal say it in both languages.
-func (t tools) inBoth(n api.Nightly) api.Nightly {
-	n.Text += " / " + t.o.Box.System.Upkeep.Nightly("en").Text
-	return n
-}
+func (t tools) nightly(c *call) (any, error) { return t.o.Box.System.Upkeep.Nightly(c.lang), nil }
 
 func (t tools) setNightly(c *call) (any, error) {
 	var in api.NightlyInput
 	if _, err := c.read(&in); err != nil {
 		return nil, err
 	}
-	caller, err := t.caller("")
+	caller, err := t.caller(c, "")
 	if err != nil {
 		return nil, err
 	}
 	t.o.Box.System.Upkeep.NightlySetting.Writing.Lock()
 	defer t.o.Box.System.Upkeep.NightlySetting.Writing.Unlock()
-	n, err := t.o.Box.System.Upkeep.SetNightly(caller, in)
-	return t.inBoth(n), err
+	return t.o.Box.System.Upkeep.SetNightly(caller, in)
 }
 
 func (t tools) backup(c *call, w io.Writer) error {

@@ -20,13 +20,7 @@ func (t tools) upgrading(action string, do func(*rollout.Agent, *call) (version 
 				return nil, err
 			}
 		}
-		status, err := agent.Status("zh")
-		if err != nil || status.Message == "" {
-			return status, err
-		}
-		english, err := agent.Status("en")
-		status.Message += " / " + english.Message
-		return status, err
+		return agent.Status(c.lang)
 	}
 }
 

@@ -13,6 +13,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/assembly"
 	"github.com/fengqiao/fengqiao/node/internal/core/lookup"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
+	"github.com/fengqiao/fengqiao/node/internal/lib/errs"
 	"github.com/fengqiao/fengqiao/node/internal/system/lists"
 	"github.com/fengqiao/fengqiao/node/service"
 )
@@ -143,7 +144,7 @@ func ConfirmStories(ctx context.Context, township *service.Box) error {
 // familyDisputes begins the codes of the dispute types for marriage and family.
 const familyDisputes = "01"
 
-var errOldDemo = errors.New("演示数据是旧版本的，请删除后重新启动 / the demonstration is of an older release, delete it and start again")
+var errOldDemo = errs.Say("演示数据是旧版本的，请删除后重新启动", "the demonstration is of an older release, delete it and start again")
 
 // ErrNothingShared means that the county knows no open matter of a township.
 var ErrNothingShared = errors.New("县里还没有这个镇的在办事项，请先恢复线路 / the county knows no open matter of this township yet, heal its line first")

@@ -72,6 +72,9 @@ type Refusal struct{ Text domain.Text }
 
 func (r *Refusal) Error() string { return r.Text.ZH + " / " + r.Text.EN }
 
+// In words the refusal in one language.
+func (r *Refusal) In(lang string) string { return r.Text.In(lang) }
+
 // Refuse formats a refusal in both languages.
 func Refuse(zh, en string, values ...any) *Refusal { return &Refusal{say(zh, en, values...)} }
 

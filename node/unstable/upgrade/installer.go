@@ -29,6 +29,7 @@ type Installer struct {
 	// Systemctl runs systemctl with these arguments.
 	Systemctl func(ctx context.Context, args ...string) error
 	Log       io.Writer // gets every message
+	Lang      string    // of the steps in Log; "" for both
 
 	record record
 	// Tests set these.
@@ -332,7 +333,11 @@ func (in *Installer) goBack(ctx context.Context, why domain.Text) error {
 func (in *Installer) note(step string, message domain.Text) error {
 	in.pass()
 	in.record.Step, in.record.Message, in.record.At = step, message, time.Now().UnixMilli()
-	fmt.Fprintln(in.Log, message.ZH, "/", message.EN)
+	if in.Lang == "" {
+		fmt.Fprintln(in.Log, message.ZH, "/", message.EN)
+	} else {
+		fmt.Fprintln(in.Log, message.In(in.Lang))
+	}
 	err := writeRecord(in.Dir, in.record)
 	in.pass()
 	return err

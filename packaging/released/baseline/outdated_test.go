@@ -28,7 +28,7 @@ func TestOutdatedBoxBesideToday(t *testing.T) {
 			first.Restart(boxtest.Today(t))
 			sentence := "upgrade the box of " + behind + " first"
 			named := func() bool {
-				return strings.Contains(first.Tool("county", "status"), "请先升级 "+behind+" 的机器")
+				return strings.Contains(first.Tool("county", "status"), sentence)
 			}
 			boxtest.Wait(t, "county status does not name the outdated box", named)
 			if health := boxtest.Fetch(t, http.MethodGet, first.URL+"/readyz", "", nil); !strings.Contains(health, sentence) {

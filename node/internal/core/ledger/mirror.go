@@ -10,6 +10,7 @@ import (
 
 	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/node/internal/core/audit"
+	"github.com/fengqiao/fengqiao/node/internal/lib/errs"
 )
 
 // MirrorOff, in place of a directory, ends the use of a second disk.
@@ -58,37 +59,18 @@ func MirrorSentence(err error, dir string) error {
 	var at *fs.PathError
 	switch {
 	case errors.Is(err, envelope.ErrMirrorMissing):
-		return fmt.Errorf(
-			"日志的第二块盘不在 %s：请检查硬盘和挂载后再启动；要只用一块盘继续，用 serve --journal-mirror %s 启动一次 / "+
-				"the second disk of the journal is not at %s: check the disk and its mount; "+
-				"to go on with one disk start once with serve --journal-mirror %s: %w",
-			dir,
-			MirrorOff,
-			dir,
-			MirrorOff,
-			err,
-		)
+		return fmt.Errorf("%w: %w", errs.Say("日志的第二块盘不在 %s：请检查硬盘和挂载后再启动；要只用一块盘继续，用 serve --journal-mirror %s 启动一次",
+			"the second disk of the journal is not at %s: check the disk and its mount; "+
+				"to go on with one disk start once with serve --journal-mirror %s", dir, MirrorOff), err)
 	case errors.Is(err, envelope.ErrMirrorForeign):
-		return fmt.Errorf(
-			"%s 不是本机日志的第二块盘，没有改动其中的内容：请换一个空目录，或用 serve --journal-mirror %s 只用一块盘 / %s is not this box's second disk and was not changed: "+
-				"name an empty directory, or go on with one disk by serve --journal-mirror %s: %w",
-			dir,
-			MirrorOff,
-			dir,
-			MirrorOff,
-			err,
-		)
+		return fmt.Errorf("%w: %w", errs.Say("%s 不是本机日志的第二块盘，没有改动其中的内容：请换一个空目录，或用 serve --journal-mirror %s 只用一块盘",
+			"%s is not this box's second disk and was not changed: "+
+				"name an empty directory, or go on with one disk by serve --journal-mirror %s", dir, MirrorOff), err)
 	case dir != "" && errors.Is(err, syscall.EROFS) && errors.As(err, &at) && strings.HasPrefix(at.Path, dir):
-		return fmt.Errorf(
-			"本机服务不能写 %s：第二块盘应挂载在 /media、/mnt 或 /srv 下；要用别处，执行 systemctl edit fengqiao，加入下面两行后重启服务 / "+
-				"the service may not write to %s: mount the second disk below /media, /mnt or /srv; "+
-				"for another place type systemctl edit fengqiao, add the two lines below and restart the service:\n"+
-				"  [Service]\n  ReadWritePaths=%s\n%w",
-			dir,
-			dir,
-			dir,
-			err,
-		)
+		return fmt.Errorf("%w:\n  [Service]\n  ReadWritePaths=%s\n%w", errs.Say(
+			"本机服务不能写 %s：第二块盘应挂载在 /media、/mnt 或 /srv 下；要用别处，执行 systemctl edit fengqiao，加入下面两行后重启服务",
+			"the service may not write to %s: mount the second disk below /media, /mnt or /srv; "+
+				"for another place type systemctl edit fengqiao, add the two lines below and restart the service", dir), dir, err)
 	}
 	return err
 }

@@ -151,7 +151,7 @@ func (f *feed) titleOf(key, meaning string) string {
 func (f *feed) Choices(key, word string) (out []api.ImportChoice) {
 	if word != "" || key == keyUrgency {
 		for _, c := range choicesFor(key, word) {
-			out = append(out, api.ImportChoice{Value: c.meaning, Title: c.title.In(f.lang)})
+			out = append(out, api.ImportChoice{Value: c.meaning, Title: c.title.In(f.lang), ZH: c.title.In("zh")})
 		}
 	}
 	p := f.tickets.app.Node.Policy()

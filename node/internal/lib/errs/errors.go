@@ -61,20 +61,18 @@ type MisreadError struct {
 	Cause   error // why it cannot be read at all; nil: it is read otherwise
 }
 
-func (e *MisreadError) Error() string {
+func (e *MisreadError) Error() string { return "service: " + e.sentence().Error() }
+
+// In words the error in one language.
+func (e *MisreadError) In(lang string) string { return e.sentence().In(lang) }
+
+func (e *MisreadError) sentence() Sentence {
 	why := "it is read otherwise than it was adopted"
 	if e.Cause != nil {
 		why = e.Cause.Error()
 	}
-	return fmt.Sprintf(
-		"service: 本版本程序读不懂已采用的事项种类 %s（版本 %d），数据未改动，请换回原版本程序 / "+
-			"this release misreads the kind %s, version %d (%s); nothing was changed, go back to the release before",
-		e.Kind,
-		e.Version,
-		e.Kind,
-		e.Version,
-		why,
-	)
+	return Say("本版本程序读不懂已采用的事项种类 %[1]s（版本 %[2]d），数据未改动，请换回原版本程序",
+		"this release misreads the kind %s, version %d (%s); nothing was changed, go back to the release before", e.Kind, e.Version, why)
 }
 
 func (e *MisreadError) Unwrap() error { return e.Cause }

@@ -144,7 +144,8 @@ func (b *Lists) readTable(p *policy.Policy, j *ImportJob) error {
 		j.view.Sheets = slices.Concat(table.Sheets, table.Unseen)
 	}
 	for _, f := range j.list.Fields {
-		j.view.Fields = append(j.view.Fields, api.ImportField{Key: f.Key, Title: f.Title.In(j.lang), Required: f.Required})
+		j.view.Fields = append(j.view.Fields,
+			api.ImportField{Key: f.Key, Title: f.Title.In(j.lang), Required: f.Required, ZH: f.Title.In("zh")})
 	}
 	j.columns()
 	return nil
@@ -307,6 +308,11 @@ func (j *ImportJob) setColumns(columns map[string]string) {
 	}
 }
 
+// hasTitle knows a field's title in both languages, as it is stored and as it is shown.
+func hasTitle(f sheet.Field, title string) bool {
+	return slices.Contains([]string{f.Title.ZH, f.Title.EN, f.Title.In("zh"), f.Title.In("en")}, title)
+}
+
 // nameColumns maps columns as a person says: by heading or place, to a field
 // by its key or title.
 func nameColumns(m sheet.Mapping, header []string, fields []sheet.Field, columns map[string]string) {
@@ -316,7 +322,7 @@ func nameColumns(m sheet.Mapping, header []string, fields []sheet.Field, columns
 			if !given {
 				continue
 			}
-			if at := slices.IndexFunc(fields, func(f sheet.Field) bool { return f.Title.ZH == field || f.Title.EN == field }); at >= 0 {
+			if at := slices.IndexFunc(fields, func(f sheet.Field) bool { return hasTitle(f, field) }); at >= 0 {
 				field = fields[at].Key
 			}
 			m[i] = field

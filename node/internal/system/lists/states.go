@@ -117,7 +117,7 @@ func (j *ImportJob) askAboutRecent(lang string) {
 	state := j.list.field(columnState)
 	q := api.ImportQuestion{Field: columnState, Header: state.Title.In(lang), Value: recentRows, Rows: n}
 	for _, c := range state.Codes {
-		q.Choices = append(q.Choices, api.ImportChoice{Value: c.Code, Title: domain.Text{ZH: c.ZH, EN: c.EN}.In(lang)})
+		q.Choices = append(q.Choices, choice(c.Code, c.ZH, c.EN, lang))
 	}
 	j.view.Questions = append(j.view.Questions, q)
 	j.view.Notes = append(j.view.Notes, domain.Text{

@@ -151,6 +151,11 @@ func (b *Lists) missing(c policy.Caller, p *policy.Policy, j *ImportJob) []api.I
 	return out
 }
 
+func choice(value, zh, en, lang string) api.ImportChoice {
+	title := domain.Text{ZH: zh, EN: en}
+	return api.ImportChoice{Value: value, Title: title.In(lang), ZH: title.In("zh")}
+}
+
 // choices are what a word may mean, the most alike first.
 func (b *Lists) choices(c policy.Caller, p *policy.Policy, j *ImportJob, q strangeWord) []api.ImportChoice {
 	if j.feed != nil {
@@ -164,11 +169,11 @@ func (b *Lists) choices(c policy.Caller, p *policy.Policy, j *ImportJob, q stran
 	case len(f.Codes) > 0:
 		for _, code := range f.Codes {
 			if !code.Hidden {
-				out = append(out, api.ImportChoice{Value: code.Code, Title: domain.Text{ZH: code.ZH, EN: code.EN}.In(c.Lang)})
+				out = append(out, choice(code.Code, code.ZH, code.EN, c.Lang))
 			}
 		}
 		if slices.ContainsFunc(f.Words, func(w sheet.Word) bool { return w.Text == stillMediating }) {
-			out = append(out, api.ImportChoice{Value: stillMediating, Title: domain.Text{ZH: stillMediating, EN: "Still mediating"}.In(c.Lang)})
+			out = append(out, choice(stillMediating, stillMediating, "Still mediating", c.Lang))
 		}
 	case f.Type == sheet.TypeOrg || f.Type == sheet.TypeOrgs:
 		for _, code := range p.Within(b.Ledger.Organisation()) {
@@ -189,7 +194,7 @@ func (b *Lists) choices(c policy.Caller, p *policy.Policy, j *ImportJob, q stran
 		out = slices.Insert(
 			out,
 			0,
-			api.ImportChoice{Value: KeptName, Title: domain.Text{ZH: "只保留姓名（没有账号）", EN: "Keep the name alone (no account)"}.In(c.Lang)},
+			choice(KeptName, "只保留姓名（没有账号）", "Keep the name alone (no account)", c.Lang),
 		)
 	}
 	return out

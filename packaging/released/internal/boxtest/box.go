@@ -114,7 +114,7 @@ func (b *Box) Change(program string) { b.program = program }
 // Command prepares a process of the box's program, with the box's clock.
 func (b *Box) Command(args ...string) *exec.Cmd {
 	cmd := exec.Command(b.program, args...)
-	cmd.Env = append(os.Environ(), "XDG_CONFIG_HOME="+b.config)
+	cmd.Env = append(os.Environ(), "XDG_CONFIG_HOME="+b.config, "LC_ALL=C")
 	if b.shift != "" {
 		cmd.Env = append(cmd.Env, b.shift)
 	}
