@@ -46,7 +46,7 @@ export const ownPages: Page[] = [
     at: ['contacts'],
     order: 1,
     initials: 'txl',
-    manual: 'contacts',
+    manual: 'workbench#finding-pages-and-telephones',
     view: () => import('./ContactsView.vue'),
   },
   { path: 'new', more: '/:kind?', title: named('frame.new'), at: [], manual: 'call', view: () => import('../views/NewView.vue') },

@@ -33,7 +33,7 @@ export const pages: Page[] = [
     initials: 'jcyj',
     also: '水位 雨量 感知设备',
     may: (session) => session.runsDesk || session.has('station_officer'),
-    manual: 'flood',
+    manual: 'emergency#sensors',
     view: () => import('./SensorsView.vue'),
   },
 ]

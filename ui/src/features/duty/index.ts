@@ -22,7 +22,7 @@ export const pages: Page[] = [
     initials: 'jjb',
     also: '交班 接班 查岗 应急通讯单',
     may: (session) => session.runsDesk,
-    manual: 'handover',
+    manual: 'duty#handing-over',
     view: () => import('./DutyView.vue'),
   },
   {
@@ -44,7 +44,7 @@ export const pages: Page[] = [
     order: 3,
     initials: 'pb',
     also: '值班表 谁值班',
-    manual: 'handover',
+    manual: 'duty#the-roster',
     view: () => import('./RosterView.vue'),
   },
 ]

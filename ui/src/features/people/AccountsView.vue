@@ -80,7 +80,7 @@ const enable = (id: string) => run(async () => saved(await api.post('/accounts/{
 </script>
 
 <template>
-  <PageHead :hint="t('admin.accountsHint')" about="colleague" :class="{ noprint: slips.length }">
+  <PageHead :hint="t('admin.accountsHint')" about="administration#adding-a-colleague" :class="{ noprint: slips.length }">
     <span class="field find"><input v-model="word" type="search" :placeholder="t('admin.filter')" :aria-label="t('admin.filter')"></span>
     <button type="button" class="btn main" @click="editing = 'new'">＋ {{ t('colleague.add') }}</button>
   </PageHead>

@@ -9,7 +9,7 @@ export const pages: Page[] = [
     initials: 'ryzh',
     also: '添加同事 新建账号 重置密码 colleague password',
     may: (session) => session.has('security_admin'),
-    manual: 'colleague',
+    manual: 'administration#adding-a-colleague',
     view: () => import('./AccountsView.vue'),
   },
   {

@@ -10,7 +10,7 @@ export const pages: Page[] = [
     initials: 'ybnb',
     also: '月度报告 季报 季度报告 半年报 年度报告 报表',
     may: (session) => session.has('duty_officer', 'leader', 'county_officer', 'justice_officer'),
-    manual: 'report',
+    manual: 'figures#monthly-and-annual-reports',
     view: () => import('./ReportsView.vue'),
   },
 ]

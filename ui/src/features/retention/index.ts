@@ -9,7 +9,7 @@ export const pages: Page[] = [
     initials: 'dqdajd',
     also: '保管期满 销毁',
     may: (session) => session.has('leader', 'justice_officer', 'audit_admin'),
-    manual: 'exports#the-yearly-retention-review',
+    manual: 'personal-data#the-yearly-retention-review',
     view: () => import('./RetentionView.vue'),
   },
 ]

@@ -100,7 +100,7 @@ const columns = computed<Column<AuditEntry>[]>(() => [
 </script>
 
 <template>
-  <PageHead :hint="t('admin.auditHint')" about="administration#audit">
+  <PageHead :hint="t('admin.auditHint')" about="inspection#the-audit-log">
     <label v-if="copies?.items.length" class="field inline">
       {{ t('audit.box') }}
       <select v-model="box">

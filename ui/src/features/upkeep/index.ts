@@ -61,7 +61,7 @@ export const pages: Page[] = [
     order: 1,
     initials: 'sjrz',
     may: (session) => session.has('audit_admin'),
-    manual: 'administration#audit',
+    manual: 'inspection#the-audit-log',
     view: () => import('./AuditView.vue'),
   },
   {

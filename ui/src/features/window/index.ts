@@ -10,7 +10,7 @@ export const pages: Page[] = [
     initials: 'qzck',
     also: '二维码 qr',
     may: (session) => session.has('system_admin'),
-    manual: 'window',
+    manual: 'portal',
     view: () => import('./WindowView.vue'),
   },
   {
@@ -22,7 +22,7 @@ export const pages: Page[] = [
     initials: 'qzck',
     also: '二维码 qr',
     may: (session) => session.ownsDesk && !session.has('system_admin'),
-    manual: 'window',
+    manual: 'portal',
     view: () => import('./WindowView.vue'),
   },
 ]
