@@ -6,7 +6,3 @@ defineProps<{ percent: number; label: string }>()
 <template>
   <p class="row"><progress class="grow" :value="percent" max="100" :aria-label="label" /><span class="num small">{{ percent }}%</span></p>
 </template>
-
-<style scoped>
-progress { accent-color: var(--brand); }
-</style>

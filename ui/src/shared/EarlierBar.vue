@@ -20,5 +20,5 @@ const sent = computed(() => props.county.earlier_all - props.county.earlier_left
 
 <style scoped>
 .earlier { display: grid; gap: 4px; max-width: 720px; }
-progress { width: 100%; height: 10px; accent-color: var(--brand); }
+progress { width: 100%; height: 10px; }
 </style>

@@ -84,7 +84,7 @@ const unitOf = (row: Row) => row.unit_name ?? row.holder_name
 .rows li + li { border-top: 1px solid var(--line); }
 .many { display: grid; grid-template-columns: 32px minmax(0, 1fr); }
 .pick { display: grid; place-items: center; cursor: pointer; }
-.pick input { width: 18px; height: 18px; accent-color: var(--brand); }
+.pick input { width: 18px; height: 18px; }
 .matter { display: block; padding: 9px 8px; color: inherit; text-decoration: none; border-radius: 4px; }
 a.matter:hover, a.matter:focus-visible { background: var(--brand-pale); }
 .first { margin-bottom: 3px; align-items: flex-start; }

@@ -235,7 +235,7 @@ function relieved() {
 .sign { display: grid; gap: 8px; margin-top: 6px; padding-top: 12px; border-top: 1px solid var(--line); }
 .sign label { display: flex; gap: 9px; align-items: center; min-height: 40px; cursor: pointer; }
 .sign .field label { min-height: 0; }
-.sign input { flex: none; width: 20px; height: 20px; accent-color: var(--brand); }
+.sign input { flex: none; width: 20px; height: 20px; }
 @media (max-width: 640px) {
   h2.grow, .standing .red { flex-basis: 100%; }
 }

@@ -63,5 +63,5 @@ const take = () =>
 fieldset { display: flex; flex-wrap: wrap; gap: 2px 18px; margin: 0; padding: 0; border: 0; }
 legend { padding: 0; font-weight: 600; }
 fieldset label { display: inline-flex; gap: 8px; align-items: center; min-height: 40px; cursor: pointer; }
-input[type=radio] { width: 20px; height: 20px; accent-color: var(--brand); }
+input[type=radio] { width: 20px; height: 20px; }
 </style>

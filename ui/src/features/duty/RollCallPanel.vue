@@ -58,5 +58,5 @@ const save = () =>
 fieldset { display: flex; flex-wrap: wrap; gap: 4px 16px; border: 0; padding: 0; margin: 0; min-width: 0; }
 legend { padding: 0; font-weight: 600; }
 label { display: inline-flex; gap: 6px; align-items: center; min-height: 28px; cursor: pointer; }
-input { width: 18px; height: 18px; accent-color: var(--brand); }
+input { width: 18px; height: 18px; }
 </style>

@@ -68,7 +68,7 @@ const zero = computed(() => props.round.units.filter((u) => !u.left.length && u.
 </template>
 
 <style scoped>
-progress { width: 100%; height: 8px; accent-color: var(--brand); }
+progress { width: 100%; height: 8px; }
 ul { padding: 0; list-style: none; }
 li { padding: 5px 0; border-top: 1px solid var(--line); }
 summary { color: var(--brand); cursor: pointer; }
