@@ -19,6 +19,7 @@ import (
 
 	"github.com/fengqiao/fengqiao/backup"
 	"github.com/fengqiao/fengqiao/node/unstable/control"
+	"github.com/fengqiao/fengqiao/node/unstable/demo"
 	"github.com/fengqiao/fengqiao/node/unstable/identity"
 )
 
@@ -122,6 +123,8 @@ func sentence(err error) string {
 	case errors.As(err, &small):
 		return say("%s 空间不足：需要 %d MiB，剩余 %d MiB", "not enough room in %s: %d MiB needed, %d MiB free",
 			small.Dir, small.Need>>20, small.Free>>20)
+	case errors.Is(err, demo.ErrOld):
+		return half(demo.ErrOld.Error(), language)
 	case errors.Is(err, identity.ErrNone):
 		return pick("这个目录里没有本机数据，请先执行 init", "no box in this directory, use init first")
 	}

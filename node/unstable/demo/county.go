@@ -13,7 +13,6 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/assembly"
 	"github.com/fengqiao/fengqiao/node/internal/core/lookup"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
-	"github.com/fengqiao/fengqiao/node/internal/lib/errs"
 	"github.com/fengqiao/fengqiao/node/internal/system/lists"
 	"github.com/fengqiao/fengqiao/node/service"
 )
@@ -119,7 +118,7 @@ func OpenArchive(ctx context.Context, county *service.Box) {
 func ConfirmStories(ctx context.Context, township *service.Box) error {
 	justice, known := township.CallerByName("justice")
 	if !known {
-		return errOldDemo
+		return ErrOld
 	}
 	views := assembly.Of(township).Views
 	cases, err := views.QueryAll(ctx, justice, service.Query{Kinds: []string{records.KindMediation}}, func(f lookup.Found) bool {
@@ -144,7 +143,8 @@ func ConfirmStories(ctx context.Context, township *service.Box) error {
 // familyDisputes begins the codes of the dispute types for marriage and family.
 const familyDisputes = "01"
 
-var errOldDemo = errs.Say("演示数据是旧版本的，请删除后重新启动", "the demonstration is of an older release, delete it and start again")
+// ErrOld means that the data of a demo was made by an older release.
+var ErrOld = errors.New("演示数据是旧版本的，请删除后重新启动 / the demonstration is of an older release, delete it and start again")
 
 // ErrNothingShared means that the county knows no open matter of a township.
 var ErrNothingShared = errors.New("县里还没有这个镇的在办事项，请先恢复线路 / the county knows no open matter of this township yet, heal its line first")
@@ -155,7 +155,7 @@ func Clash(ctx context.Context, county, township *service.Box) error {
 	officer, ok := county.CallerByName("officer")
 	duty, known := township.CallerByName("duty")
 	if !ok || !known {
-		return errOldDemo
+		return ErrOld
 	}
 	open, err := township.List(ctx, duty, service.Query{Kinds: []string{"event"}, Open: true, Limit: 100})
 	if err != nil {
