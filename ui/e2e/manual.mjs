@@ -12,7 +12,7 @@ export default async function ({ url, context, signIn, test }) {
   }
 
   await test('handover, emergency and report lead to their own pages of the manual', async () => {
-    await helpOfPage('交接班')
+    await helpOfPage('值班的一天')
     await p.locator('.duty').waitFor()
     await picture(p, 'handover')
     await p.goto(`${url}/app/duty/now`)
@@ -39,7 +39,7 @@ export default async function ({ url, context, signIn, test }) {
     await p.keyboard.press('Enter')
     await p.locator('.hit mark').first().waitFor()
     await p.locator('.hit a').first().click()
-    await p.getByRole('heading', { name: '交接班', exact: true }).waitFor()
+    await p.getByRole('heading', { name: '值班的一天', exact: true }).waitFor()
     await until('the picture is there', () => p.locator('main img').evaluate((img) => img.naturalWidth === 1366))
   })
 }
