@@ -34,6 +34,8 @@ type WordSearch interface {
 	// Find asks the index with the facets, From and Limit of within. The hits come best first, and each is checked on its record.
 	// More reports whether the limit left any out.
 	Find(ctx context.Context, within api.SearchInput) (hits iter.Seq2[lookup.Found, error], more bool, err error)
+	// Incomplete follows Find. It reports whether the index is being built, or did not look at everything.
+	Incomplete() bool
 	// Explain follows Find. It returns a result without items: the state of the index, a corrected query, and the near misses that pass keep.
 	Explain(ctx context.Context, listed []string, keep func(lookup.Found) (bool, error)) (api.SearchResult, error)
 	// Visible returns a record if it is searchable and the person may see it, whether it has the words or not.

@@ -40,6 +40,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/feature/petitions"
 	"github.com/fengqiao/fengqiao/node/internal/feature/pictures"
 	"github.com/fengqiao/fengqiao/node/internal/feature/processing"
+	"github.com/fengqiao/fengqiao/node/internal/feature/programs"
 	"github.com/fengqiao/fengqiao/node/internal/feature/registers"
 	"github.com/fengqiao/fengqiao/node/internal/feature/reports"
 	"github.com/fengqiao/fengqiao/node/internal/feature/responses"
@@ -161,6 +162,7 @@ func (b *Box) addParts() {
 	outbox.New(a, reg, integrations)
 	telephone.New(a, reg, integrations)
 	sharing.New(a, reg, integrations)
+	programs.New(a, reg, integrations)
 	gateway := callout.New(a, reg, integrations)
 	f.Citizens.SendTexts(reg, gateway)
 	f.Citizens.SendLinks(reg, gateway)

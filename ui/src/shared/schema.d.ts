@@ -2147,7 +2147,7 @@ export interface paths {
         put?: never;
         /**
          * A reading, an alarm, a test, or only a sign of life of a device; a list of them; or any JSON that is mapped
-         * @description A reading, an alarm, a test, or only a sign of life of a device; a list of them; or any JSON that is mapped. For a system whose key allows it.
+         * @description Takes a message of a device that stands in the register of sensors. A value above a threshold, or an alarm, creates an event. A message with only the device is a heartbeat. A list of up to 1,000 messages is taken too. For a system whose key allows it.
          */
         post: operations["signal"];
         delete?: never;
@@ -2207,7 +2207,7 @@ export interface paths {
         put?: never;
         /**
          * The telephone rings
-         * @description The telephone rings. For a system whose key allows it.
+         * @description A telephone gateway says who is calling. The duty desk's screen shows the number and that caller's earlier matters. For a system whose key allows it.
          */
         post: operations["tellCall"];
         delete?: never;
@@ -2225,7 +2225,7 @@ export interface paths {
         };
         /**
          * The data sets that the system may fetch
-         * @description The data sets that the system may fetch. For a system whose key allows it.
+         * @description Returns the data sets that a leader agreed to share with this system, with their columns. For a system whose key allows it.
          */
         get: operations["listOwnDataSets"];
         put?: never;
@@ -2245,7 +2245,7 @@ export interface paths {
         };
         /**
          * A data set as it stands now: entries in use, or matters that changed in the last days, 31 as a rule
-         * @description A data set as it stands now: entries in use, or matters that changed in the last days, 31 as a rule. For a system whose key allows it.
+         * @description Returns a data set as CSV, of at most 100,000 rows. One of matters has their codes and times, and no text. For a system whose key allows it.
          */
         get: operations["fetchDataSet"];
         put?: never;
@@ -2285,7 +2285,7 @@ export interface paths {
         };
         /**
          * What waits for the system, in its columns, until it says that it has it
-         * @description What waits for the system, in its columns, until it says that it has it. For a system whose key allows it.
+         * @description Returns the rows that wait for this system, in the columns that a leader agreed to. A row comes again, under the same id, until confirmOutbox has its receipt. For a system whose key allows it.
          */
         get: operations["fetchOutbox"];
         put?: never;
@@ -2307,7 +2307,7 @@ export interface paths {
         put?: never;
         /**
          * Say what was taken, and what was refused and why
-         * @description Say what was taken, and what was refused and why. For a system whose key allows it.
+         * @description Settles rows of fetchOutbox. A row with a reason in refused is shown to the duty desk, which corrects it or gives it up. For a system whose key allows it.
          */
         post: operations["confirmOutbox"];
         delete?: never;
@@ -2351,7 +2351,7 @@ export interface paths {
         put?: never;
         /**
          * Bring tickets in this or the system's own JSON; the same again adds what is new, or nothing
-         * @description Bring tickets in this or the system's own JSON; the same again adds what is new, or nothing. For a system whose key allows it.
+         * @description Takes up to 500 tickets of a hotline or petition system. Each number becomes one matter, and sending it again adds only what is new. A member that fits no field goes into the matter's note. Read each row's outcome, since one may be refused. For a system whose key allows it.
          */
         post: operations["bringTickets"];
         delete?: never;
@@ -2391,7 +2391,7 @@ export interface paths {
         put?: never;
         /**
          * An official warning, its update or its cancellation, in CAP 1.2 or China's national format
-         * @description An official warning, its update or its cancellation, in CAP 1.2 or China's national format. For a system whose key allows it.
+         * @description Takes one official warning. An update or cancellation names the earlier message in references. A repeat, an exercise, an expired warning and one for another area create no event, and outcome says which it was. For a system whose key allows it.
          */
         post: operations["takeWarning"];
         delete?: never;
@@ -2821,7 +2821,7 @@ export interface paths {
         };
         /**
          * Changes as they happen (SSE); quiet, for a phone in a pocket, has only what calls its person
-         * @description Changes as they happen (SSE); quiet, for a phone in a pocket, has only what calls its person. For system_admin, security_admin, audit_admin, grid_member, village_cadre, mediator, duty_officer, station_officer, leader, justice_officer, petition_officer, county_officer.
+         * @description Server-sent events, whose data x-events describes. hello opens the stream, and ping comes every 15 seconds. change and alarm name a record that the person may see, which then has to be read. presence says who else has a record open. A client that sends Last-Event-ID gets what it missed, or reset if that is too much. A key uses followMatters instead. For system_admin, security_admin, audit_admin, grid_member, village_cadre, mediator, duty_officer, station_officer, leader, justice_officer, petition_officer, county_officer.
          */
         get: operations["streamEvents"];
         put?: never;
@@ -3568,6 +3568,110 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/matters": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * List matters in the order of their changes, and wait for new ones
+         * @description Returns the matters that changed after a cursor. Without one it begins with the oldest, so paging through gives all of them. Keep the cursor and ask again. After a restore of the box, an old cursor begins with the oldest again. Needs read_matters. For a system whose key allows it.
+         */
+        get: operations["followMatters"];
+        put?: never;
+        /**
+         * Create a matter
+         * @description Hands a new event, mediation case or petition to the township, where it waits for staff to accept it. The same request with the same Idempotency-Key gives the same matter. Words of danger ring at the duty desk. What reads as an accusation is restricted, so the key gets its id but cannot read it. Needs write_matters. For a system whose key allows it.
+         */
+        post: operations["createMatter"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/matters/organisations": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * List the codes of the township's villages, offices and mediation committees
+         * @description Returns the codes that the fields village and committee take. Needs read_matters. For a system whose key allows it.
+         */
+        get: operations["listMatterOrganisations"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/matters/search": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Find matters by words or by number
+         * @description Finds the matters whose number or released texts have all the words. It is a POST so that no words stand in a URL, and needs no Idempotency-Key. The names and telephones of a matter's people find nothing. Needs read_matters. For a system whose key allows it.
+         */
+        post: operations["findMatters"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/matters/{id}": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * Read a matter
+         * @description Returns a matter's state and codes, and its texts once they are released. A restricted matter, or one of a kind that the key was not given, is not found. Needs read_matters. For a system whose key allows it.
+         */
+        get: operations["getMatter"];
+        put?: never;
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/matters/{id}/notes": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Add a note to a matter
+         * @description Adds a note under the key's name, and tells whoever works on the matter. It changes no state. Needs write_matters. For a system whose key allows it.
+         */
+        post: operations["addMatterNote"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/mediations/{id}/acceptance": {
         parameters: {
             query?: never;
@@ -4065,13 +4169,13 @@ export interface paths {
         };
         /**
          * A list of records
-         * @description A list of records. For grid_member, village_cadre, mediator, duty_officer, station_officer, leader, justice_officer, petition_officer, county_officer.
+         * @description Returns the records that the person may see, one page at a time. Pass next as cursor until it is empty. For grid_member, village_cadre, mediator, duty_officer, station_officer, leader, justice_officer, petition_officer, county_officer.
          */
         get: operations["listRecords"];
         put?: never;
         /**
          * Report a new matter
-         * @description Report a new matter. For grid_member, village_cadre, mediator, duty_officer, station_officer, leader, justice_officer, petition_officer, county_officer.
+         * @description Creates a record in the person's name. The fields are those of its kind, such as EventFields; getCatalogue has every kind that is in force. Without step, the kind's first creating step is taken. For grid_member, village_cadre, mediator, duty_officer, station_officer, leader, justice_officer, petition_officer, county_officer.
          */
         post: operations["createRecord"];
         delete?: never;
@@ -4089,7 +4193,7 @@ export interface paths {
         };
         /**
          * One record
-         * @description One record. For grid_member, village_cadre, mediator, duty_officer, station_officer, leader, justice_officer, petition_officer, county_officer.
+         * @description Returns as much of a record as the person may see, and audits that. fields has a Value for each key of the kind, such as those of EventFields. actions lists the steps that the person may take. For grid_member, village_cadre, mediator, duty_officer, station_officer, leader, justice_officer, petition_officer, county_officer.
          */
         get: operations["getRecord"];
         put?: never;
@@ -4490,8 +4594,8 @@ export interface paths {
         get?: never;
         put?: never;
         /**
-         * Give a citizen who telephoned what follows the matter at the window
-         * @description Give a citizen who telephoned what follows the matter at the window. For grid_member, village_cadre, mediator, duty_officer, station_officer, leader, justice_officer, petition_officer, county_officer.
+         * Give a caller a receipt with which to follow the matter on the portal
+         * @description Give a caller a receipt with which to follow the matter on the portal. For grid_member, village_cadre, mediator, duty_officer, station_officer, leader, justice_officer, petition_officer, county_officer.
          */
         post: operations["giveReceipt"];
         delete?: never;
@@ -4551,7 +4655,7 @@ export interface paths {
         put?: never;
         /**
          * Take a step on a record
-         * @description Take a step on a record. For system_admin, security_admin, audit_admin, grid_member, village_cadre, mediator, duty_officer, station_officer, leader, justice_officer, petition_officer, county_officer.
+         * @description Takes one of the record's actions, and returns the record after it. With seen, the step is refused with 409 changed_meanwhile if somebody has changed the record since that version. For system_admin, security_admin, audit_admin, grid_member, village_cadre, mediator, duty_officer, station_officer, leader, justice_officer, petition_officer, county_officer.
          */
         post: operations["takeStep"];
         delete?: never;
@@ -5443,7 +5547,7 @@ export interface paths {
         put?: never;
         /**
          * Sign in; a person with a second factor who gives no code is refused with code_required
-         * @description Sign in; a person with a second factor who gives no code is refused with code_required. For anybody.
+         * @description Sets the session cookie. Send the response's csrf as X-CSRF-Token with every write. A person with two-step verification who gives no code is refused with code_required. A program should use a key instead. For anybody.
          */
         post: operations["signIn"];
         /**
@@ -6700,19 +6804,19 @@ export interface paths {
             cookie?: never;
         };
         /**
-         * The window for the public
-         * @description The window for the public. For system_admin, duty_officer, leader.
+         * The state of the portal
+         * @description The state of the portal. For system_admin, duty_officer, leader.
          */
         get: operations["getWindow"];
         /**
-         * Connect the organisation with a window that invites it
-         * @description Connect the organisation with a window that invites it. For system_admin.
+         * Connect the organisation with a portal that invites it
+         * @description Connect the organisation with a portal that invites it. For system_admin.
          */
         put: operations["pairWindow"];
         post?: never;
         /**
-         * Bring nothing in from the window any more
-         * @description Bring nothing in from the window any more. For system_admin.
+         * Disconnect the organisation from the portal
+         * @description Disconnect the organisation from the portal. For system_admin.
          */
         delete: operations["endWindow"];
         options?: never;
@@ -6792,8 +6896,8 @@ export interface paths {
             cookie?: never;
         };
         /**
-         * What the window shall know, to be taken there on a stick
-         * @description What the window shall know, to be taken there on a stick. For system_admin, duty_officer, leader.
+         * The answers for the portal, as a file to carry there on a USB drive
+         * @description The answers for the portal, as a file to carry there on a USB drive. For system_admin, duty_officer, leader.
          */
         get: operations["writeWindowStick"];
         /**
@@ -7667,6 +7771,92 @@ export interface components {
             qr: string[];
             url: string;
         };
+        /** @enum {string} */
+        Code_business_line: "dispute" | "hazard" | "livelihood" | "appeal" | "service" | "enforcement";
+        /** @enum {string} */
+        Code_confirmation_refusal: "law" | "interests" | "morals" | "involuntary" | "unclear" | "scope" | "other";
+        /** @enum {string} */
+        Code_confirmation_result: "confirmed" | "rejected" | "not_accepted" | "withdrawn";
+        /** @enum {string} */
+        Code_consent: "asked" | "given" | "silent" | "refused";
+        /** @enum {string} */
+        Code_dispute_type: "01" | "0101" | "0102" | "0103" | "0199" | "02" | "0201" | "0202" | "0203" | "0299" | "03" | "0301" | "0302" | "0303" | "0399" | "04" | "0401" | "0402" | "0403" | "0499" | "05" | "0501" | "0502" | "0503" | "0504" | "0505" | "0506" | "0507" | "0599" | "06" | "0601" | "0602" | "0603" | "0604" | "0699" | "07" | "0701" | "0702" | "0703" | "0704" | "0799" | "08" | "0801" | "0802" | "0803" | "0804" | "0899" | "09" | "0901" | "0902" | "0903" | "0904" | "0999" | "10" | "1001" | "1002" | "1003" | "1004" | "1005" | "1006" | "1099" | "11" | "1101" | "1102" | "1103" | "1104" | "1105" | "1199" | "12" | "1201" | "1202" | "1203" | "1299" | "13" | "1301" | "1302" | "1303" | "1304" | "1305" | "1306" | "1307" | "1399" | "14" | "1401" | "1402" | "1403" | "1404" | "15" | "1501" | "1502" | "1599" | "16" | "1601" | "1602" | "99";
+        /** @enum {string} */
+        Code_dispute_type_moj: "01" | "02" | "03" | "04" | "05" | "06" | "07" | "08" | "09" | "10" | "11" | "12" | "13" | "14" | "99";
+        /** @enum {string} */
+        Code_event_discipline: "own" | "above";
+        /** @enum {string} */
+        Code_event_grade: "04" | "03" | "02" | "01";
+        /** @enum {string} */
+        Code_event_nature: "01" | "02" | "03" | "04" | "99";
+        /** @enum {string} */
+        Code_event_scale: "01" | "02" | "03";
+        /** @enum {string} */
+        Code_event_source: "grid" | "public" | "window" | "phone" | "hotline" | "police" | "web" | "iot" | "video" | "superior" | "department" | "campaign" | "import" | "other";
+        /** @enum {string} */
+        Code_event_topic: "fire" | "rescue" | "outreach" | "fire_safety" | "burning" | "gas" | "fireworks" | "scams" | "theft" | "wages" | "employment" | "landslides" | "floods" | "weather" | "noise" | "lights" | "accidents" | "manholes" | "lifts" | "toilets" | "drains" | "water" | "water_pollution" | "fumes" | "networks" | "power" | "charging" | "buses" | "parking" | "road_safety" | "street_trading" | "food" | "consumers" | "unsafe_buildings" | "illegal_building" | "building" | "expropriation" | "land_use" | "land" | "farmland" | "rubbish" | "irrigation" | "wildlife" | "wasps" | "pets" | "livestock" | "work_safety" | "roads" | "trees" | "forestry" | "rivers" | "insurance" | "welfare" | "veterans" | "elders" | "health" | "public_order" | "missing" | "legal" | "money" | "residence" | "paperwork" | "estates" | "renting" | "streets" | "facilities" | "farming" | "deliveries" | "neighbours" | "culture" | "village" | "schooling" | "enquiries" | "other";
+        /** @enum {string} */
+        Code_event_type: "01" | "02" | "03" | "04" | "05" | "06" | "07" | "99";
+        /** @enum {string} */
+        Code_hearing_role: "chair" | "member" | "clerk";
+        /** @enum {string} */
+        Code_hearing_vote: "support" | "partly" | "refuse" | "abstain" | "absent";
+        /** @enum {string} */
+        Code_legal_route: "judicial" | "arbitration" | "party" | "administrative" | "duty" | "petition";
+        /** @enum {string} */
+        Code_mediation_difficulty: "simple" | "ordinary" | "difficult" | "major";
+        /** @enum {string} */
+        Code_mediation_end_reason: "refuse" | "absent" | "unreachable" | "difference" | "period" | "unsigned" | "impossible" | "criminal" | "not_mediable" | "other";
+        /** @enum {string} */
+        Code_mediation_outcome: "written" | "oral" | "failed" | "terminated" | "withdrawn" | "rejected";
+        /** @enum {string} */
+        Code_mediation_source: "application" | "initiative" | "police" | "court" | "government" | "petition" | "import";
+        /** @enum {string} */
+        Code_party_kind: "person" | "company";
+        /** @enum {string} */
+        Code_party_role: "applicant" | "respondent" | "third";
+        /** @enum {string} */
+        Code_performance_kind: "immediate" | "dated" | "instalments";
+        /** @enum {string} */
+        Code_petition_channel: "web" | "letter" | "phone" | "fax" | "visit" | "national" | "shaoxing" | "hotline" | "zhengmin" | "proxy" | "import";
+        /** @enum {string} */
+        Code_petition_class: "suggestion" | "accusation" | "claim";
+        /** @enum {string} */
+        Code_petition_close_reason: "performed" | "no_review" | "final" | "withdrawn";
+        /** @enum {string} */
+        Code_petition_decision: "support" | "partly" | "explain" | "refuse" | "settled";
+        /** @enum {string} */
+        Code_petition_discipline: "own" | "above";
+        /** @enum {string} */
+        Code_petition_level: "handling" | "review" | "rereview";
+        /** @enum {string} */
+        Code_petition_restricted: "minor" | "domestic_violence" | "sexual";
+        /** @enum {string} */
+        Code_petition_review_decision: "support" | "partly" | "explain" | "refuse" | "settled" | "remand";
+        /** @enum {string} */
+        Code_petition_urgency: "normal" | "urgent" | "emergency" | "low" | "online";
+        /** @enum {string} */
+        Code_rating: "satisfied" | "fair" | "dissatisfied" | "unreachable";
+        /** @enum {string} */
+        Code_remedy: "lawsuit" | "arbitration" | "administrative" | "committee";
+        /** @enum {string} */
+        Code_resolution_method: "01" | "02" | "03" | "04" | "05" | "06" | "07" | "08" | "09" | "10" | "99";
+        /** @enum {string} */
+        Code_restricted_reason: "minor" | "domestic_violence" | "sexual" | "informer";
+        /** @enum {string} */
+        Code_retention: "y5" | "y10" | "y30" | "permanent";
+        /** @enum {string} */
+        Code_session_kind: "open" | "closed" | "online" | "site";
+        /** @enum {string} */
+        Code_session_result: "agreed" | "continue" | "absent" | "none";
+        /** @enum {string} */
+        Code_sex: "1" | "2" | "9";
+        /** @enum {string} */
+        Code_urgency: "normal" | "urgent" | "emergency" | "online" | "low";
+        /** @enum {string} */
+        Code_violence_check: "none" | "suspected" | "confirmed";
+        /** @enum {string} */
+        Code_warning_level: "1" | "2" | "3" | "4";
         Codes: {
             items: components["schemas"]["Code"][];
         };
@@ -7940,7 +8130,10 @@ export interface components {
             silent: string[];
         };
         CreateInput: {
+            /** @description Values by the keys of the kind's fields. A group's items have keys such as people/0/name. */
             fields: {
+                [key: string]: unknown;
+            } | components["schemas"]["EventFields"] | components["schemas"]["MediationFields"] | components["schemas"]["PetitionFields"] | {
                 [key: string]: unknown;
             };
             kind: string;
@@ -8331,6 +8524,86 @@ export interface components {
             elsewhere?: components["schemas"]["ZoneElsewhere"][];
             items: components["schemas"]["Evacuation"][];
             zones: components["schemas"]["DangerZone"][];
+        };
+        /** @description The fields of the kind event. */
+        EventFields: {
+            /** @description Who may know and handles it (知悉和承办人员). */
+            assigned?: string[];
+            /** @description What happened (事件简述). */
+            content?: string;
+            /** @description Dispute type (矛盾纠纷类别). */
+            dispute_type?: components["schemas"]["Code_dispute_type"];
+            /** @description Deadline of the source (来源系统要求的期限). Unix milliseconds. */
+            external_due?: number;
+            /** @description Ticket of the source (来源单号（12345、110）). */
+            external_number?: string;
+            /** @description Followed by a citizen (群众可查进度). */
+            followed?: boolean;
+            /** @description Forwarded to (转送到). */
+            forwarded_to?: components["schemas"]["Code_event_discipline"];
+            /** @description Grade (事件级别). */
+            grade?: components["schemas"]["Code_event_grade"];
+            /** @description Grid (所属网格). The code of an organisation. */
+            grid?: string;
+            /** @description Important (重点事项). */
+            important?: boolean;
+            /** @description The citizen was told the result (已把结果告知反映人). */
+            informed?: boolean;
+            /** @description Business line (业务条线). */
+            line?: components["schemas"]["Code_business_line"];
+            /** @description Method (化解方式). */
+            method?: components["schemas"]["Code_resolution_method"];
+            /** @description Nature (事件性质). */
+            nature?: components["schemas"]["Code_event_nature"];
+            /** @description Occurred at (发生时间). Unix milliseconds. */
+            occurred_at?: number;
+            /** @description Organisation concerned (涉及单位). */
+            organisation_involved?: string;
+            /** @description People concerned (涉及人数). */
+            people_count?: number;
+            /** @description Place (发生地点). */
+            place?: string;
+            /** @description Position (位置). In millionths of a degree. */
+            point?: {
+                lat: number;
+                lng: number;
+            };
+            /** @description Satisfaction (满意度). */
+            rating?: components["schemas"]["Code_rating"];
+            /** @description Remark on the rating (评价意见). */
+            rating_text?: string;
+            /** @description Reported by (反映人). */
+            reporter_name?: string;
+            /** @description Phone of the reporter (反映人电话). */
+            reporter_phone?: string;
+            /** @description Responsible leader (包案领导). */
+            responsible?: string[];
+            /** @description Restricted (限制知悉). */
+            restricted?: components["schemas"]["Code_restricted_reason"];
+            /** @description Result (办理结果). */
+            result?: string;
+            /** @description Retention (保管期限). */
+            retention?: components["schemas"]["Code_retention"];
+            /** @description Scale (事件规模). Without it: 01. */
+            scale?: components["schemas"]["Code_event_scale"];
+            /** @description Solved (是否化解). */
+            solved?: boolean;
+            /** @description Source (来源). */
+            source?: components["schemas"]["Code_event_source"];
+            /** @description Subject (事件名称). */
+            title?: string;
+            /** @description Topic (事件小类). */
+            topic?: components["schemas"]["Code_event_topic"];
+            /** @description Type (事件大类). */
+            type?: components["schemas"]["Code_event_type"];
+            /** @description Urgency (紧急程度). Without it: normal. */
+            urgency?: components["schemas"]["Code_urgency"];
+            /** @description Village (发生村（社区）). The code of an organisation. */
+            village?: string;
+            /** @description Warning level (预警等级). */
+            warning?: components["schemas"]["Code_warning_level"];
+        } & {
+            [key: string]: string;
         };
         Example: {
             parts: components["schemas"]["ExamplePart"][];
@@ -9257,6 +9530,48 @@ export interface components {
             pages: number;
             text: string;
         };
+        Matter: {
+            /** @description Unix milliseconds. */
+            changed_at: number;
+            /** @description What happened, without names and numbers. Released with the title. */
+            content?: string;
+            /** @description The id of the matter into which it was merged or converted. */
+            continued_in?: string;
+            /** @description Unix milliseconds. */
+            created_at: number;
+            /** @description The work is over, although the result may still be checked and sent back. */
+            done: boolean;
+            /** @description Its personal data was erased. Delete your copy. */
+            erased?: boolean;
+            /** @description Its number in another system. Released with the title. */
+            external_number?: string;
+            /** @description Codes, counts and masked names and telephones, by the keys of its kind's fields. */
+            fields: {
+                [key: string]: unknown;
+            };
+            id: string;
+            /** @description Such as event, mediation or petition. */
+            kind: string;
+            /** @description The number that staff use. A mediation case or petition may get it only later. */
+            number: string;
+            /** @description Missing until the result has been checked. */
+            result?: string;
+            /** @description One of the x-states of the kind's fields, such as EventFields. */
+            state: string;
+            state_title: string;
+            /** @description Missing until staff accept the matter, unless this key wrote it. */
+            title?: string;
+            /** @description The name of the office that works on it. */
+            unit: string;
+        };
+        MatterChanges: {
+            /** @description Send it as after in the next request. */
+            cursor: string;
+            /** @description Each as it stands now, the oldest change first. One may come again unchanged. */
+            items: components["schemas"]["Matter"][];
+            /** @description More may be ready at once. */
+            more: boolean;
+        };
         MatterList: {
             as_of: number;
             facets: {
@@ -9269,11 +9584,193 @@ export interface components {
             search?: components["schemas"]["ListSearch"];
             uncounted?: number;
         };
+        MatterNote: {
+            text: string;
+        };
+        MatterOrganisation: {
+            /** @description The value for the fields village and committee. */
+            code: string;
+            /** @description What it is, such as village, grid, station or committee. */
+            level: string;
+            name: string;
+        };
+        MatterOrganisations: {
+            items: components["schemas"]["MatterOrganisation"][];
+        };
         MatterPhone: {
             name: string;
             /** @enum {string} */
             part: "handler" | "helper" | "reporter" | "village" | "desk";
             phone: string;
+        };
+        MatterReceipt: {
+            id: string;
+            /** @description A dispute that tells of danger or has to be kept confidential arrives as an event. */
+            kind: string;
+            /** @description A mediation case or petition may get it only later. */
+            number: string;
+        };
+        MatterSearch: {
+            kind?: string;
+            /** @description 50 if it is left out. */
+            limit?: number;
+            /** @description Up to eight words or numbers, all of which must occur. */
+            q: string;
+            state?: string;
+            /** @description The code of a village. */
+            village?: string;
+            year?: string;
+        };
+        MattersFound: {
+            items: components["schemas"]["Matter"][];
+            /** @description There may be further matches: narrow the search. Also set while the index is being built. */
+            more: boolean;
+        };
+        /** @description The fields of the kind mediation. */
+        MediationFields: {
+            /**
+             * Format: date
+             * @description Accepted on (受理日期).
+             */
+            accepted_on?: string;
+            /** @description Agreed amount (协议金额). In fen, a hundredth of a yuan. */
+            agreed_amount?: number;
+            /**
+             * Format: date
+             * @description Agreed on (协议日期).
+             */
+            agreed_on?: string;
+            /** @description Amount in dispute (涉及金额). In fen, a hundredth of a yuan. */
+            amount?: number;
+            /** @description Mediators (调解员). */
+            assigned?: string[];
+            /** @description All members signed the authority (推选书已由全体推选人签名). */
+            authority_signed?: boolean;
+            /** @description Claims (申请事项). */
+            claims?: string;
+            /** @description Committee (调解委员会). The code of an organisation. */
+            committee?: string;
+            /**
+             * Format: date
+             * @description Confirmation applied for on (申请司法确认日期).
+             */
+            confirmation_applied_on?: string;
+            /** @description Court case number (法院案号). */
+            confirmation_number?: string;
+            /** @description Ground of refusal (不予确认原因). */
+            confirmation_refusal?: components["schemas"]["Code_confirmation_refusal"];
+            /** @description Result of confirmation (司法确认结果). */
+            confirmation_result?: components["schemas"]["Code_confirmation_result"];
+            /** @description Checked that a court may confirm it (已核对不属于不能确认的情形). */
+            confirmation_scope?: boolean;
+            /**
+             * Format: date
+             * @description Ruling served on (裁定送达日期).
+             */
+            confirmed_on?: string;
+            /**
+             * Format: date
+             * @description Accepted by the court on (法院受理日期).
+             */
+            court_accepted_on?: string;
+            /**
+             * Format: date
+             * @description The court decides by (法院延长审查至).
+             */
+            court_decide_by?: string;
+            /** @description Difficulty (难易程度). Without it: ordinary. */
+            difficulty?: components["schemas"]["Code_mediation_difficulty"];
+            /** @description Reason to end (终止原因). */
+            end_reason?: components["schemas"]["Code_mediation_end_reason"];
+            /** @description Letter of entrustment (委托调解函号). */
+            entrustment?: string;
+            /** @description Reported to the police (已报公安). */
+            escalated?: boolean;
+            /** @description Facts (纠纷事实). */
+            facts?: string;
+            /** @description Followed by a citizen (群众可查进度). */
+            followed?: boolean;
+            /** @description Mediators without an account (调解员（无账号）). */
+            former_mediators?: string;
+            /**
+             * Format: date
+             * @description Mediated on (调解日期).
+             */
+            mediated_on?: string;
+            /** @description Mediator signed (调解员已签名). */
+            mediator_signed?: boolean;
+            /** @description Place of the meeting (调解地点). */
+            meet_place?: string;
+            /** @description Statistics type (统计类别). */
+            moj_type?: components["schemas"]["Code_dispute_type_moj"];
+            /**
+             * Format: date
+             * @description Occurred on (发生日期).
+             */
+            occurred_on?: string;
+            /** @description Outcome (调解结果). */
+            outcome?: components["schemas"]["Code_mediation_outcome"];
+            /** @description People concerned (涉及人数). */
+            people_count?: number;
+            /**
+             * Format: date
+             * @description Perform by (履行期限).
+             */
+            perform_by?: string;
+            /** @description Manner of performance (履行方式). */
+            performance_kind?: components["schemas"]["Code_performance_kind"];
+            /**
+             * Format: date
+             * @description Performed on (履行完毕日期).
+             */
+            performed_on?: string;
+            /** @description Place (发生地点). */
+            place?: string;
+            /** @description Position (位置). In millionths of a degree. */
+            point?: {
+                lat: number;
+                lng: number;
+            };
+            /** @description Prevented a crime or group incident (防止民转刑或群体性事件). */
+            prevented?: boolean;
+            /** @description Prevented a crime (防止民转刑). */
+            prevented_crime?: boolean;
+            /** @description Prevented a group petition (防止群体性上访). */
+            prevented_petition?: boolean;
+            /** @description Satisfaction (满意度). */
+            rating?: components["schemas"]["Code_rating"];
+            /** @description Remedies named (已告知的救济途径). */
+            remedies?: components["schemas"]["Code_remedy"][];
+            /** @description Restricted (限制知悉). */
+            restricted?: components["schemas"]["Code_restricted_reason"];
+            /** @description Retention (保管期限). */
+            retention?: components["schemas"]["Code_retention"];
+            /** @description Scale (事件规模). */
+            scale?: components["schemas"]["Code_event_scale"];
+            /** @description Found by screening (排查发现). */
+            screened?: boolean;
+            /** @description Source (案件来源). */
+            source?: components["schemas"]["Code_mediation_source"];
+            /** @description Committee seal affixed (已加盖调委会印章). */
+            stamped?: boolean;
+            /** @description Case (案件名称). */
+            title?: string;
+            /** @description Dispute type (纠纷类别). */
+            type?: components["schemas"]["Code_dispute_type"];
+            /** @description Typical case (典型案例). */
+            typical?: boolean;
+            /** @description Village (发生村（社区）). The code of an organisation. */
+            village?: string;
+            /** @description Domestic violence check (家庭暴力核查). */
+            violence_check?: components["schemas"]["Code_violence_check"];
+            /** @description Help named or reported to the police (已告知求助途径或已报案). */
+            violence_reported?: boolean;
+            /** @description Warning level (预警等级). */
+            warning?: components["schemas"]["Code_warning_level"];
+            /** @description A party asks for a written agreement (当事人要求书面协议). */
+            written_asked?: boolean;
+        } & {
+            [key: string]: number | string | components["schemas"]["Code_consent"] | components["schemas"]["Code_party_kind"] | boolean | components["schemas"]["Code_party_role"] | components["schemas"]["Code_sex"] | components["schemas"]["Code_session_kind"] | components["schemas"]["Code_session_result"];
         };
         Mentionable: {
             id: string;
@@ -9399,17 +9896,137 @@ export interface components {
             organisation_name: string;
             phone?: string;
         };
+        /** @description What a key gives to create the kind event. */
+        NewEventFields: {
+            /** @description What happened (事件简述). */
+            content?: string;
+            /** @description Dispute type (矛盾纠纷类别). */
+            dispute_type?: components["schemas"]["Code_dispute_type"];
+            /** @description Ticket of the source (来源单号（12345、110）). */
+            external_number?: string;
+            /** @description Business line (业务条线). */
+            line?: components["schemas"]["Code_business_line"];
+            /** @description Occurred at (发生时间). Unix milliseconds. */
+            occurred_at?: number;
+            /** @description Organisation concerned (涉及单位). */
+            organisation_involved?: string;
+            /** @description People concerned (涉及人数). */
+            people_count?: number;
+            /** @description Place (发生地点). */
+            place?: string;
+            /** @description Position (位置). In millionths of a degree. */
+            point?: {
+                lat: number;
+                lng: number;
+            };
+            /** @description Reported by (反映人). */
+            reporter_name?: string;
+            /** @description Phone of the reporter (反映人电话). */
+            reporter_phone?: string;
+            /** @description Scale (事件规模). Without it: 01. */
+            scale?: components["schemas"]["Code_event_scale"];
+            /** @description Source (来源). */
+            source?: components["schemas"]["Code_event_source"];
+            /** @description Subject (事件名称). */
+            title: string;
+            /** @description Topic (事件小类). */
+            topic?: components["schemas"]["Code_event_topic"];
+            /** @description Type (事件大类). */
+            type: components["schemas"]["Code_event_type"];
+            /** @description Urgency (紧急程度). Without it: normal. */
+            urgency?: components["schemas"]["Code_urgency"];
+            /** @description Village (发生村（社区）). The code of an organisation. */
+            village?: string;
+        } & {
+            [key: string]: string;
+        };
         NewHandoff: {
             office: string;
             /** @enum {string} */
             to: "court" | "police" | "procuratorate" | "legal_aid";
             why: string;
         };
+        NewMatter: {
+            /** @description The reporter asks for it. The key then cannot read the matter. */
+            confidential?: boolean;
+            /** @description Values by the keys of the kind's fields. A group's items have keys such as people/0/name. */
+            fields: {
+                [key: string]: unknown;
+            } | components["schemas"]["NewEventFields"] | components["schemas"]["NewMediationFields"] | components["schemas"]["NewPetitionFields"] | {
+                [key: string]: unknown;
+            };
+            /** @enum {string} */
+            kind: "event" | "mediation" | "petition";
+        };
+        /** @description What a key gives to create the kind mediation. */
+        NewMediationFields: {
+            /** @description Amount in dispute (涉及金额). In fen, a hundredth of a yuan. */
+            amount?: number;
+            /** @description Claims (申请事项). */
+            claims?: string;
+            /** @description Committee (调解委员会). The code of an organisation. */
+            committee?: string;
+            /** @description Facts (纠纷事实). */
+            facts?: string;
+            /**
+             * Format: date
+             * @description Occurred on (发生日期).
+             */
+            occurred_on?: string;
+            /** @description People concerned (涉及人数). */
+            people_count?: number;
+            /** @description Place (发生地点). */
+            place?: string;
+            /** @description Position (位置). In millionths of a degree. */
+            point?: {
+                lat: number;
+                lng: number;
+            };
+            /** @description Scale (事件规模). */
+            scale?: components["schemas"]["Code_event_scale"];
+            /** @description Source (案件来源). */
+            source: components["schemas"]["Code_mediation_source"];
+            /** @description Case (案件名称). */
+            title: string;
+            /** @description Dispute type (纠纷类别). */
+            type: components["schemas"]["Code_dispute_type"];
+            /** @description Village (发生村（社区）). The code of an organisation. */
+            village?: string;
+        } & {
+            [key: string]: string | components["schemas"]["Code_party_kind"] | components["schemas"]["Code_party_role"];
+        };
         NewMessage: {
             feedback?: boolean;
             mentions?: string[];
             note: string;
             start?: number;
+        };
+        /** @description What a key gives to create the kind petition. */
+        NewPetitionFields: {
+            /** @description Channel (信访渠道). */
+            channel: components["schemas"]["Code_petition_channel"];
+            /** @description Request (诉求). */
+            claims?: string;
+            /** @description Purpose (信访目的). */
+            class: components["schemas"]["Code_petition_class"];
+            /** @description Facts (反映情况). */
+            content: string;
+            /** @description Number in another system (上级系统编号). */
+            external_number?: string;
+            /** @description Number of petitioners (信访人数). */
+            people_count?: number;
+            /** @description Respondent (被反映对象). */
+            respondent?: string;
+            /** @description Subject (信访事项). */
+            title: string;
+            /** @description Type (问题类别). */
+            type?: components["schemas"]["Code_dispute_type"];
+            /** @description Urgency (紧急程度). Without it: normal. */
+            urgency?: components["schemas"]["Code_petition_urgency"];
+            /** @description Village (问题发生村（社区）). The code of an organisation. */
+            village?: string;
+        } & {
+            [key: string]: string;
         };
         NextStep: {
             step: string;
@@ -9666,6 +10283,124 @@ export interface components {
         };
         PersonList: {
             items: components["schemas"]["Person"][];
+        };
+        /** @description The fields of the kind petition. */
+        PetitionFields: {
+            /**
+             * Format: date
+             * @description Acceptance told on (受理告知日期).
+             */
+            accepted_on?: string;
+            /** @description Handlers (承办人). */
+            assigned?: string[];
+            /** @description Legal basis (法律政策依据). */
+            basis?: string;
+            /** @description Channel (信访渠道). */
+            channel?: components["schemas"]["Code_petition_channel"];
+            /** @description Request (诉求). */
+            claims?: string;
+            /** @description Purpose (信访目的). */
+            class?: components["schemas"]["Code_petition_class"];
+            /** @description How it ended (办结情形). */
+            close_reason?: components["schemas"]["Code_petition_close_reason"];
+            /**
+             * Format: date
+             * @description Petitioner contacted on (联系信访人日期).
+             */
+            contacted_on?: string;
+            /** @description Facts (反映情况). */
+            content?: string;
+            /** @description Opinion (处理意见). */
+            decision?: components["schemas"]["Code_petition_decision"];
+            /** @description Deadline of the source (来源系统要求的期限). Unix milliseconds. */
+            external_due?: number;
+            /** @description Number in another system (上级系统编号). */
+            external_number?: string;
+            /** @description First petition (初次信访). */
+            first?: boolean;
+            /** @description Followed by a citizen (群众可查进度). */
+            followed?: boolean;
+            /** @description Forwarded to (转送到). */
+            forwarded_to?: components["schemas"]["Code_petition_discipline"];
+            /** @description Hearing at (听证时间). Unix milliseconds. */
+            hearing_at?: number;
+            /** @description The petitioner agrees to a closed hearing (信访人同意不公开听证). */
+            hearing_consent?: boolean;
+            /** @description What is to be heard (要听清的问题). */
+            hearing_issue?: string;
+            /** @description Statements and evidence (各方陈述和质证). */
+            hearing_minutes?: string;
+            /** @description Place of the hearing (听证地点). */
+            hearing_place?: string;
+            /** @description Conclusion of the hearing (听证结论). */
+            hearing_result?: components["schemas"]["Code_petition_decision"];
+            /** @description What the hearing found (听证查明和建议). */
+            hearing_text?: string;
+            /** @description Carried out (已落实). */
+            implemented?: boolean;
+            /** @description Legal route (法定途径). */
+            legal_route?: components["schemas"]["Code_legal_route"];
+            /** @description Level (办理层级). Without it: handling. */
+            level?: components["schemas"]["Code_petition_level"];
+            /**
+             * Format: date
+             * @description Date of the mandate (委托日期).
+             */
+            mandate_on?: string;
+            /** @description Number of petitioners (信访人数). */
+            people_count?: number;
+            /** @description Proxy agent (信访代理员). The id of an account. */
+            proxy?: string;
+            /** @description Handed in by (由哪个代办点代办). */
+            proxy_point?: string;
+            /** @description Reply may be public (可公开答复). */
+            public_reply?: boolean;
+            /** @description Satisfaction (满意度). */
+            rating?: components["schemas"]["Code_rating"];
+            /** @description Repeat number (第几次反映). */
+            repeat_no?: number;
+            /**
+             * Format: date
+             * @description Replied on (答复日期).
+             */
+            replied_on?: string;
+            /** @description Text of the opinion (处理意见内容). */
+            reply?: string;
+            /** @description Re-review opinion (复核意见). */
+            rereview_decision?: components["schemas"]["Code_petition_review_decision"];
+            /** @description Organ of the re-review (复核机关). */
+            rereview_organ?: string;
+            /** @description Text of the re-review (复核意见内容). */
+            rereview_text?: string;
+            /** @description Respondent (被反映对象). */
+            respondent?: string;
+            /** @description Responsible leader (包案领导). */
+            responsible?: string[];
+            /** @description Restricted (限制知悉). */
+            restricted?: components["schemas"]["Code_petition_restricted"];
+            /** @description Retention (保管期限). */
+            retention?: components["schemas"]["Code_retention"];
+            /** @description Review opinion (复查意见). */
+            review_decision?: components["schemas"]["Code_petition_review_decision"];
+            /** @description Reviewing organ (复查机关). */
+            review_organ?: string;
+            /** @description Text of the review (复查意见内容). */
+            review_text?: string;
+            /**
+             * Format: date
+             * @description Served on (送达日期).
+             */
+            served_on?: string;
+            /** @description Subject (信访事项). */
+            title?: string;
+            /** @description Type (问题类别). */
+            type?: components["schemas"]["Code_dispute_type"];
+            /** @description Urgency (紧急程度). Without it: normal. */
+            urgency?: components["schemas"]["Code_petition_urgency"];
+            /** @description Village (问题发生村（社区）). The code of an organisation. */
+            village?: string;
+        } & {
+            [key: string]: string | components["schemas"]["Code_hearing_role"] | components["schemas"]["Code_hearing_vote"] | boolean;
         };
         Phonebook: {
             items: components["schemas"]["PhonebookLine"][];
@@ -10886,7 +11621,10 @@ export interface components {
         };
         StepInput: {
             answer?: null | string;
+            /** @description Values by the keys of the kind's fields. A group's items have keys such as people/0/name. */
             fields?: {
+                [key: string]: unknown;
+            } | components["schemas"]["EventFields"] | components["schemas"]["MediationFields"] | components["schemas"]["PetitionFields"] | {
                 [key: string]: unknown;
             };
             inputs?: {
@@ -10906,6 +11644,54 @@ export interface components {
         };
         StoredBackups: {
             items: components["schemas"]["StoredBackup"][];
+        };
+        StreamChange: {
+            /** @description The record. A wall is not told. */
+            id?: string;
+            kind: string;
+            /** @description The number of the change, or 0 for one that is not stored, such as an incoming call. */
+            n: number;
+            /** @description The record was created. */
+            new?: boolean;
+        };
+        StreamHello: {
+            /** @description Changes when the box has restarted. */
+            boot: string;
+            /** @description Changes when kinds, organisations or accounts change. */
+            catalogue: string;
+            /** @description The number of the newest change. */
+            head: number;
+            /** @description The state of the link to the county, in words. */
+            line: components["schemas"]["StreamText"];
+            line_bad: boolean;
+            /** @description A warning for the top of every page. */
+            notice?: components["schemas"]["StreamText"];
+            /** @description The roster lends the listener the duty officer's role. */
+            on_shift: boolean;
+            /** @description Unix milliseconds. */
+            server_time: number;
+        };
+        StreamPresence: {
+            id: string;
+            others: components["schemas"]["Present"][];
+        };
+        StreamReset: Record<string, never>;
+        StreamStatus: {
+            /** @description Changes when kinds, organisations or accounts change. */
+            catalogue: string;
+            /** @description The state of the link to the county, in words. */
+            line: components["schemas"]["StreamText"];
+            line_bad: boolean;
+            /** @description A warning for the top of every page. */
+            notice?: components["schemas"]["StreamText"];
+            /** @description The roster lends the listener the duty officer's role. */
+            on_shift: boolean;
+            /** @description Unix milliseconds. */
+            server_time: number;
+        };
+        StreamText: {
+            en: string;
+            zh: string;
         };
         Succession: {
             absences?: components["schemas"]["Absence"][];
@@ -16745,6 +17531,12 @@ export interface operations {
         };
         requestBody: {
             content: {
+                /**
+                 * @example {
+                 *       "device": "SW-1",
+                 *       "value": 12.8
+                 *     }
+                 */
                 "application/json": components["schemas"]["Signal"];
             };
         };
@@ -16755,6 +17547,13 @@ export interface operations {
                     [name: string]: unknown;
                 };
                 content: {
+                    /**
+                     * @example {
+                     *       "outcome": "heard",
+                     *       "refused": 0,
+                     *       "taken": 1
+                     *     }
+                     */
                     "application/json": components["schemas"]["SignalOutcome"];
                 };
             };
@@ -16852,6 +17651,11 @@ export interface operations {
         };
         requestBody: {
             content: {
+                /**
+                 * @example {
+                 *       "from": "13800001234"
+                 *     }
+                 */
                 "application/json": components["schemas"]["Ringing"];
             };
         };
@@ -16897,6 +17701,23 @@ export interface operations {
                     [name: string]: unknown;
                 };
                 content: {
+                    /**
+                     * @example {
+                     *       "items": [
+                     *         {
+                     *           "cycle": "实时",
+                     *           "fields": [
+                     *             "编号",
+                     *             "类别",
+                     *             "状态"
+                     *           ],
+                     *           "id": "events",
+                     *           "owner": "综治中心",
+                     *           "title": "事件"
+                     *         }
+                     *       ]
+                     *     }
+                     */
                     "application/json": components["schemas"]["DataSets"];
                 };
             };
@@ -16918,10 +17739,18 @@ export interface operations {
     fetchDataSet: {
         parameters: {
             query?: {
+                /**
+                 * @description Covers the matters that changed in so many days; 31 if it is left out.
+                 * @example 7
+                 */
                 days?: number;
             };
             header?: never;
             path: {
+                /**
+                 * @description An id from listOwnDataSets.
+                 * @example events
+                 */
                 set: string;
             };
             cookie?: never;
@@ -16934,6 +17763,10 @@ export interface operations {
                     [name: string]: unknown;
                 };
                 content: {
+                    /**
+                     * @example 编号,类别,状态
+                     *     枫事〔2027〕00012号,民生服务,已受理
+                     */
                     "text/csv": string;
                 };
             };
@@ -17013,6 +17846,20 @@ export interface operations {
                     [name: string]: unknown;
                 };
                 content: {
+                    /**
+                     * @example {
+                     *       "items": [
+                     *         {
+                     *           "id": "3kTq0Zx8VbN1mWc5Hd7LrA_9f2c41d07be35a68",
+                     *           "receipt": "opaque-receipt",
+                     *           "row": {
+                     *             "办理结果": "已清运",
+                     *             "工单编号": "SX-1"
+                     *           }
+                     *         }
+                     *       ]
+                     *     }
+                     */
                     "application/json": components["schemas"]["OutboxItems"];
                 };
             };
@@ -17040,6 +17887,15 @@ export interface operations {
         };
         requestBody: {
             content: {
+                /**
+                 * @example {
+                 *       "receipts": [
+                 *         {
+                 *           "receipt": "opaque-receipt"
+                 *         }
+                 *       ]
+                 *     }
+                 */
                 "application/json": components["schemas"]["OutboxReceipts"];
             };
         };
@@ -17159,6 +18015,19 @@ export interface operations {
         };
         requestBody: {
             content: {
+                /**
+                 * @example {
+                 *       "tickets": [
+                 *         {
+                 *           "content": "小区门口垃圾三天没有清运",
+                 *           "due": "2027-01-15 17:00",
+                 *           "name": "张示例",
+                 *           "number": "SX-1",
+                 *           "phone": "13800001234"
+                 *         }
+                 *       ]
+                 *     }
+                 */
                 "application/json": components["schemas"]["OuterTickets"];
             };
         };
@@ -17169,6 +18038,24 @@ export interface operations {
                     [name: string]: unknown;
                 };
                 content: {
+                    /**
+                     * @example {
+                     *       "added": 0,
+                     *       "at": 1799472000000,
+                     *       "new": 1,
+                     *       "refused": 0,
+                     *       "rows": [
+                     *         {
+                     *           "id": "3kTq0Zx8VbN1mWc5Hd7LrA",
+                     *           "number": "枫事〔2027〕00012号",
+                     *           "outcome": "new",
+                     *           "outer_number": "SX-1",
+                     *           "row": 1
+                     *         }
+                     *       ],
+                     *       "same": 0
+                     *     }
+                     */
                     "application/json": components["schemas"]["TicketBatch"];
                 };
             };
@@ -17243,6 +18130,7 @@ export interface operations {
         };
         requestBody: {
             content: {
+                /** @example <alert xmlns="urn:oasis:names:tc:emergency:cap:1.2"><identifier>W-1</identifier><sender>weather.example</sender> <status>Actual</status><msgType>Alert</msgType><info><event>暴雨</event><headline>暴雨橙色预警</headline> <area><geocode><value>330681</value></geocode></area></info></alert> */
                 "application/xml": string;
             };
         };
@@ -17253,6 +18141,13 @@ export interface operations {
                     [name: string]: unknown;
                 };
                 content: {
+                    /**
+                     * @example {
+                     *       "id": "3kTq0Zx8VbN1mWc5Hd7LrA",
+                     *       "number": "枫事〔2027〕00012号",
+                     *       "outcome": "new"
+                     *     }
+                     */
                     "application/json": components["schemas"]["WarningOutcome"];
                 };
             };
@@ -18123,6 +19018,10 @@ export interface operations {
     streamEvents: {
         parameters: {
             query?: {
+                /**
+                 * @description Only what calls the person, with a ping every five minutes.
+                 * @example false
+                 */
                 quiet?: boolean;
             };
             header?: never;
@@ -18137,6 +19036,11 @@ export interface operations {
                     [name: string]: unknown;
                 };
                 content: {
+                    /**
+                     * @example id: 4712
+                     *     event: change
+                     *     data: {"n":4712,"id":"3kTq0Zx8VbN1mWc5Hd7LrA","kind":"event","new":true}
+                     */
                     "text/event-stream": string;
                 };
             };
@@ -19906,6 +20810,387 @@ export interface operations {
             };
         };
     };
+    followMatters: {
+        parameters: {
+            query?: {
+                /**
+                 * @description The cursor of the last response, or now for only what changes from now on.
+                 * @example now
+                 */
+                after?: string;
+                /**
+                 * @description Seconds to wait for a change if there is none.
+                 * @example 25
+                 */
+                wait?: number;
+                /**
+                 * @description Matters in one response; 50 if it is left out.
+                 * @example 100
+                 */
+                limit?: number;
+            };
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    /**
+                     * @example {
+                     *       "cursor": "5fGh2Jk9LmN0pQr3StUv1W.4711",
+                     *       "items": [
+                     *         {
+                     *           "changed_at": 1799472300000,
+                     *           "content": "村口三盏路灯坏了一周",
+                     *           "created_at": 1799472000000,
+                     *           "done": false,
+                     *           "fields": {
+                     *             "reporter_name": "张**",
+                     *             "reporter_phone": "138****1234",
+                     *             "scale": "01",
+                     *             "type": "01",
+                     *             "urgency": "normal"
+                     *           },
+                     *           "id": "3kTq0Zx8VbN1mWc5Hd7LrA",
+                     *           "kind": "event",
+                     *           "number": "枫事〔2027〕00012号",
+                     *           "state": "accepted",
+                     *           "state_title": "已受理",
+                     *           "title": "村口路灯不亮",
+                     *           "unit": ""
+                     *         }
+                     *       ],
+                     *       "more": false
+                     *     }
+                     */
+                    "application/json": components["schemas"]["MatterChanges"];
+                };
+            };
+            401: components["responses"]["401"];
+            403: components["responses"]["403"];
+            422: components["responses"]["422"];
+            429: components["responses"]["429"];
+            503: components["responses"]["503"];
+            /** @description Problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    createMatter: {
+        parameters: {
+            query?: never;
+            header: {
+                /**
+                 * @description Your own name for this request. Send the same when you repeat it, and a new one for each new request.
+                 * @example lamp-2027-0001
+                 */
+                "Idempotency-Key": string;
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                /**
+                 * @example {
+                 *       "fields": {
+                 *         "content": "村口三盏路灯坏了一周",
+                 *         "reporter_name": "张示例",
+                 *         "reporter_phone": "13800001234",
+                 *         "title": "村口路灯不亮",
+                 *         "type": "01"
+                 *       },
+                 *       "kind": "event"
+                 *     }
+                 */
+                "application/json": components["schemas"]["NewMatter"];
+            };
+        };
+        responses: {
+            /** @description Created */
+            201: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    /**
+                     * @example {
+                     *       "id": "3kTq0Zx8VbN1mWc5Hd7LrA",
+                     *       "kind": "event",
+                     *       "number": "枫事〔2027〕00012号"
+                     *     }
+                     */
+                    "application/json": components["schemas"]["MatterReceipt"];
+                };
+            };
+            400: components["responses"]["400"];
+            401: components["responses"]["401"];
+            403: components["responses"]["403"];
+            409: components["responses"]["409"];
+            413: components["responses"]["413"];
+            422: components["responses"]["422"];
+            429: components["responses"]["429"];
+            503: components["responses"]["503"];
+            /** @description Problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    listMatterOrganisations: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    /**
+                     * @example {
+                     *       "items": [
+                     *         {
+                     *           "code": "330681109290",
+                     *           "level": "village",
+                     *           "name": "枫源村"
+                     *         }
+                     *       ]
+                     *     }
+                     */
+                    "application/json": components["schemas"]["MatterOrganisations"];
+                };
+            };
+            401: components["responses"]["401"];
+            403: components["responses"]["403"];
+            429: components["responses"]["429"];
+            503: components["responses"]["503"];
+            /** @description Problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    findMatters: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                /**
+                 * @example {
+                 *       "kind": "event",
+                 *       "q": "路灯"
+                 *     }
+                 */
+                "application/json": components["schemas"]["MatterSearch"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    /**
+                     * @example {
+                     *       "items": [
+                     *         {
+                     *           "changed_at": 1799472300000,
+                     *           "content": "村口三盏路灯坏了一周",
+                     *           "created_at": 1799472000000,
+                     *           "done": false,
+                     *           "fields": {
+                     *             "reporter_name": "张**",
+                     *             "reporter_phone": "138****1234",
+                     *             "scale": "01",
+                     *             "type": "01",
+                     *             "urgency": "normal"
+                     *           },
+                     *           "id": "3kTq0Zx8VbN1mWc5Hd7LrA",
+                     *           "kind": "event",
+                     *           "number": "枫事〔2027〕00012号",
+                     *           "state": "accepted",
+                     *           "state_title": "已受理",
+                     *           "title": "村口路灯不亮",
+                     *           "unit": ""
+                     *         }
+                     *       ],
+                     *       "more": false
+                     *     }
+                     */
+                    "application/json": components["schemas"]["MattersFound"];
+                };
+            };
+            400: components["responses"]["400"];
+            401: components["responses"]["401"];
+            403: components["responses"]["403"];
+            409: components["responses"]["409"];
+            413: components["responses"]["413"];
+            422: components["responses"]["422"];
+            429: components["responses"]["429"];
+            503: components["responses"]["503"];
+            /** @description Problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    getMatter: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path: {
+                /**
+                 * @description The id of the matter.
+                 * @example 3kTq0Zx8VbN1mWc5Hd7LrA
+                 */
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    /**
+                     * @example {
+                     *       "changed_at": 1799472300000,
+                     *       "content": "村口三盏路灯坏了一周",
+                     *       "created_at": 1799472000000,
+                     *       "done": false,
+                     *       "fields": {
+                     *         "reporter_name": "张**",
+                     *         "reporter_phone": "138****1234",
+                     *         "scale": "01",
+                     *         "type": "01",
+                     *         "urgency": "normal"
+                     *       },
+                     *       "id": "3kTq0Zx8VbN1mWc5Hd7LrA",
+                     *       "kind": "event",
+                     *       "number": "枫事〔2027〕00012号",
+                     *       "state": "accepted",
+                     *       "state_title": "已受理",
+                     *       "title": "村口路灯不亮",
+                     *       "unit": ""
+                     *     }
+                     */
+                    "application/json": components["schemas"]["Matter"];
+                };
+            };
+            401: components["responses"]["401"];
+            403: components["responses"]["403"];
+            404: components["responses"]["404"];
+            429: components["responses"]["429"];
+            503: components["responses"]["503"];
+            /** @description Problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    addMatterNote: {
+        parameters: {
+            query?: never;
+            header: {
+                /**
+                 * @description Your own name for this request. Send the same when you repeat it, and a new one for each new request.
+                 * @example lamp-2027-0001
+                 */
+                "Idempotency-Key": string;
+            };
+            path: {
+                /**
+                 * @description The id of the matter.
+                 * @example 3kTq0Zx8VbN1mWc5Hd7LrA
+                 */
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                /**
+                 * @example {
+                 *       "text": "又有两盏不亮了"
+                 *     }
+                 */
+                "application/json": components["schemas"]["MatterNote"];
+            };
+        };
+        responses: {
+            /** @description No Content */
+            204: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content?: never;
+            };
+            400: components["responses"]["400"];
+            401: components["responses"]["401"];
+            403: components["responses"]["403"];
+            404: components["responses"]["404"];
+            409: components["responses"]["409"];
+            413: components["responses"]["413"];
+            422: components["responses"]["422"];
+            429: components["responses"]["429"];
+            503: components["responses"]["503"];
+            /** @description Problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
     acceptMediation: {
         parameters: {
             query?: never;
@@ -21101,7 +22386,15 @@ export interface operations {
     listRecords: {
         parameters: {
             query?: {
+                /**
+                 * @description Which list, such as mine for the person's own tasks.
+                 * @example all
+                 */
                 queue?: "" | "mine" | "incoming" | "overdue" | "reported" | "copied" | "unread" | "assigned" | "first" | "all";
+                /**
+                 * @description Kinds, with commas between them.
+                 * @example event,petition
+                 */
                 kind?: string;
                 state?: string;
                 holder?: string;
@@ -21111,6 +22404,10 @@ export interface operations {
                 card?: "" | "yellow" | "red";
                 urged?: boolean;
                 urgency?: string;
+                /**
+                 * @description Only those that are not closed.
+                 * @example true
+                 */
                 open?: boolean;
                 overdue?: boolean;
                 due?: number;
@@ -21132,6 +22429,37 @@ export interface operations {
                     [name: string]: unknown;
                 };
                 content: {
+                    /**
+                     * @example {
+                     *       "as_of": 4711,
+                     *       "items": [
+                     *         {
+                     *           "badge": {
+                     *             "code": "saved",
+                     *             "text": "已保存"
+                     *           },
+                     *           "changed_at": 1799472000000,
+                     *           "created_at": 1799472000000,
+                     *           "custodian": "330681109",
+                     *           "custodian_name": "枫桥镇",
+                     *           "heading": "民生服务 · 一般",
+                     *           "holder": "330681109",
+                     *           "holder_name": "枫桥镇",
+                     *           "id": "3kTq0Zx8VbN1mWc5Hd7LrA",
+                     *           "kind": "event",
+                     *           "kind_title": "事件",
+                     *           "mine": true,
+                     *           "number": "枫事〔2027〕00012号",
+                     *           "state": "reported",
+                     *           "state_title": "待受理",
+                     *           "title": "村口路灯不亮",
+                     *           "tone": "active",
+                     *           "unread": false
+                     *         }
+                     *       ],
+                     *       "next": ""
+                     *     }
+                     */
                     "application/json": components["schemas"]["RecordPage"];
                 };
             };
@@ -21154,6 +22482,10 @@ export interface operations {
         parameters: {
             query?: never;
             header: {
+                /**
+                 * @description Your own name for this request. Send the same when you repeat it, and a new one for each new request.
+                 * @example lamp-2027-0001
+                 */
                 "Idempotency-Key": string;
                 "X-CSRF-Token": string;
             };
@@ -21162,6 +22494,17 @@ export interface operations {
         };
         requestBody: {
             content: {
+                /**
+                 * @example {
+                 *       "fields": {
+                 *         "people/0/name": "张示例",
+                 *         "title": "村口路灯不亮",
+                 *         "type": "01"
+                 *       },
+                 *       "kind": "event",
+                 *       "step": "report"
+                 *     }
+                 */
                 "application/json": components["schemas"]["CreateInput"];
             };
         };
@@ -21172,6 +22515,32 @@ export interface operations {
                     [name: string]: unknown;
                 };
                 content: {
+                    /**
+                     * @example {
+                     *       "badge": {
+                     *         "code": "saved",
+                     *         "text": "已保存"
+                     *       },
+                     *       "changed_at": 1799472000000,
+                     *       "created_at": 1799472000000,
+                     *       "custodian": "330681109",
+                     *       "custodian_name": "枫桥镇",
+                     *       "heading": "民生服务 · 一般",
+                     *       "holder": "330681109",
+                     *       "holder_name": "枫桥镇",
+                     *       "id": "3kTq0Zx8VbN1mWc5Hd7LrA",
+                     *       "kind": "event",
+                     *       "kind_title": "事件",
+                     *       "mine": true,
+                     *       "number": "枫事〔2027〕00012号",
+                     *       "state": "reported",
+                     *       "state_title": "待受理",
+                     *       "title": "村口路灯不亮",
+                     *       "tone": "active",
+                     *       "unread": false,
+                     *       "version": "opaque-version"
+                     *     }
+                     */
                     "application/json": components["schemas"]["Registered"];
                 };
             };
@@ -21199,6 +22568,10 @@ export interface operations {
             query?: never;
             header?: never;
             path: {
+                /**
+                 * @description The id of the matter.
+                 * @example 3kTq0Zx8VbN1mWc5Hd7LrA
+                 */
                 id: string;
             };
             cookie?: never;
@@ -21211,6 +22584,61 @@ export interface operations {
                     [name: string]: unknown;
                 };
                 content: {
+                    /**
+                     * @example {
+                     *       "actions": [
+                     *         {
+                     *           "allowed": true,
+                     *           "effect": "move",
+                     *           "step": "accept",
+                     *           "title": "受理"
+                     *         }
+                     *       ],
+                     *       "badge": {
+                     *         "code": "saved",
+                     *         "text": "已保存"
+                     *       },
+                     *       "changed_at": 1799472000000,
+                     *       "clocks": [],
+                     *       "created_at": 1799472000000,
+                     *       "custodian": "330681109",
+                     *       "custodian_name": "枫桥镇",
+                     *       "definition_version": 9,
+                     *       "fields": {
+                     *         "people/0/name": {
+                     *           "masked": true,
+                     *           "text": "张**"
+                     *         },
+                     *         "title": {
+                     *           "text": "村口路灯不亮",
+                     *           "v": "村口路灯不亮"
+                     *         },
+                     *         "type": {
+                     *           "text": "民生服务",
+                     *           "v": "01"
+                     *         }
+                     *       },
+                     *       "files": [],
+                     *       "heading": "民生服务 · 一般",
+                     *       "holder": "330681109",
+                     *       "holder_name": "枫桥镇",
+                     *       "id": "3kTq0Zx8VbN1mWc5Hd7LrA",
+                     *       "kind": "event",
+                     *       "kind_title": "事件",
+                     *       "mine": true,
+                     *       "number": "枫事〔2027〕00012号",
+                     *       "reporter": "330681109",
+                     *       "reporter_name": "枫桥镇",
+                     *       "sight": "team",
+                     *       "state": "reported",
+                     *       "state_title": "待受理",
+                     *       "timeline": [],
+                     *       "title": "村口路灯不亮",
+                     *       "tone": "active",
+                     *       "unread": false,
+                     *       "version": "opaque-version"
+                     *     }
+                     */
                     "application/json": components["schemas"]["Record"];
                 };
             };
@@ -22134,17 +23562,38 @@ export interface operations {
         parameters: {
             query?: never;
             header: {
+                /**
+                 * @description Your own name for this request. Send the same when you repeat it, and a new one for each new request.
+                 * @example lamp-2027-0001
+                 */
                 "Idempotency-Key": string;
                 "X-CSRF-Token": string;
             };
             path: {
+                /**
+                 * @description The id of the matter.
+                 * @example 3kTq0Zx8VbN1mWc5Hd7LrA
+                 */
                 id: string;
+                /**
+                 * @description The step of one of the record's actions.
+                 * @example accept
+                 */
                 step: string;
             };
             cookie?: never;
         };
         requestBody: {
             content: {
+                /**
+                 * @example {
+                 *       "fields": {
+                 *         "urgency": "normal"
+                 *       },
+                 *       "note": "已联系供电所",
+                 *       "seen": "opaque-version"
+                 *     }
+                 */
                 "application/json": components["schemas"]["StepInput"];
             };
         };
@@ -22155,6 +23604,61 @@ export interface operations {
                     [name: string]: unknown;
                 };
                 content: {
+                    /**
+                     * @example {
+                     *       "actions": [
+                     *         {
+                     *           "allowed": true,
+                     *           "effect": "move",
+                     *           "step": "dispatch",
+                     *           "title": "交办"
+                     *         }
+                     *       ],
+                     *       "badge": {
+                     *         "code": "saved",
+                     *         "text": "已保存"
+                     *       },
+                     *       "changed_at": 1799472000000,
+                     *       "clocks": [],
+                     *       "created_at": 1799472000000,
+                     *       "custodian": "330681109",
+                     *       "custodian_name": "枫桥镇",
+                     *       "definition_version": 9,
+                     *       "fields": {
+                     *         "people/0/name": {
+                     *           "masked": true,
+                     *           "text": "张**"
+                     *         },
+                     *         "title": {
+                     *           "text": "村口路灯不亮",
+                     *           "v": "村口路灯不亮"
+                     *         },
+                     *         "type": {
+                     *           "text": "民生服务",
+                     *           "v": "01"
+                     *         }
+                     *       },
+                     *       "files": [],
+                     *       "heading": "民生服务 · 一般",
+                     *       "holder": "330681109",
+                     *       "holder_name": "枫桥镇",
+                     *       "id": "3kTq0Zx8VbN1mWc5Hd7LrA",
+                     *       "kind": "event",
+                     *       "kind_title": "事件",
+                     *       "mine": true,
+                     *       "number": "枫事〔2027〕00012号",
+                     *       "reporter": "330681109",
+                     *       "reporter_name": "枫桥镇",
+                     *       "sight": "team",
+                     *       "state": "accepted",
+                     *       "state_title": "已受理",
+                     *       "timeline": [],
+                     *       "title": "村口路灯不亮",
+                     *       "tone": "active",
+                     *       "unread": false,
+                     *       "version": "opaque-version"
+                     *     }
+                     */
                     "application/json": components["schemas"]["Record"];
                 };
             };
@@ -24092,14 +25596,18 @@ export interface operations {
     signIn: {
         parameters: {
             query?: never;
-            header: {
-                "Idempotency-Key": string;
-            };
+            header?: never;
             path?: never;
             cookie?: never;
         };
         requestBody: {
             content: {
+                /**
+                 * @example {
+                 *       "password": "a long passphrase 7",
+                 *       "username": "duty"
+                 *     }
+                 */
                 "application/json": components["schemas"]["Credentials"];
             };
         };
@@ -24110,6 +25618,41 @@ export interface operations {
                     [name: string]: unknown;
                 };
                 content: {
+                    /**
+                     * @example {
+                     *       "box": {
+                     *         "clock_ok": true,
+                     *         "county": false,
+                     *         "demo": false,
+                     *         "id": "1a2b3c4d",
+                     *         "line": "单机运行",
+                     *         "organisation": "330681109",
+                     *         "organisation_name": "枫桥镇",
+                     *         "server_time": 1799472000000,
+                     *         "setup_needed": false,
+                     *         "version": "2027.01.09"
+                     *       },
+                     *       "break_glass": false,
+                     *       "csrf": "opaque-token",
+                     *       "expires_at": 1799515200000,
+                     *       "grants": [
+                     *         {
+                     *           "organisation": "330681109",
+                     *           "organisation_name": "枫桥镇",
+                     *           "role": "duty_officer",
+                     *           "role_title": "值班员"
+                     *         }
+                     *       ],
+                     *       "locked": false,
+                     *       "must_change_password": false,
+                     *       "pin": false,
+                     *       "user": {
+                     *         "id": "7YbC2dEf4GhJ6kLm8NpQ0r",
+                     *         "name": "值班员",
+                     *         "username": "duty"
+                     *       }
+                     *     }
+                     */
                     "application/json": components["schemas"]["Session"];
                 };
             };
@@ -24171,9 +25714,7 @@ export interface operations {
     breakGlass: {
         parameters: {
             query?: never;
-            header: {
-                "Idempotency-Key": string;
-            };
+            header?: never;
             path?: never;
             cookie?: never;
         };
@@ -24329,9 +25870,7 @@ export interface operations {
     giveCodeAfterProvider: {
         parameters: {
             query?: never;
-            header: {
-                "Idempotency-Key": string;
-            };
+            header?: never;
             path?: never;
             cookie?: never;
         };

@@ -17,8 +17,7 @@ const Public Permission = "none"
 // they have changed their first password.
 const Session Permission = "session"
 
-// Key is asked for by routes of other systems. They have no session and no
-// Idempotency-Key: their ability checks the key, and knows a repetition by its content.
+// Key is asked for by routes of other systems. They have no session: their feature checks the key.
 const Key Permission = "key"
 
 // Right says who may take a route: the capability, and the roles that have it,

@@ -10,6 +10,7 @@ import (
 	"net/http"
 	"reflect"
 	"strconv"
+	"strings"
 	"time"
 
 	"github.com/fengqiao/fengqiao/cluster/envelope"
@@ -172,6 +173,15 @@ type Route struct {
 
 // Writes reports whether the route may change anything.
 func (r *Route) Writes() bool { return r.Method != Get }
+
+// NeedsIdempotencyKey reports whether a request must carry that header. Signing in does not, nor does what another system
+// sends, unless only the header can tell its repetition.
+func (r *Route) NeedsIdempotencyKey() bool {
+	if r.Permission == Key {
+		return r.Repeat == Operation
+	}
+	return r.Writes() && !(r.Permission == Public && strings.HasPrefix(r.Path, "/session"))
+}
 
 // MaxBody is the largest request body that the route accepts, in bytes.
 func (r *Route) MaxBody() int64 { return max(r.Limit, 1<<20) }

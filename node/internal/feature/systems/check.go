@@ -17,7 +17,7 @@ import (
 const longestYears = 3 // of a key
 
 var allowable = []string{integration.Alarms, integration.Tickets, integration.Calls, integration.Receipts, integration.Open311,
-	integration.DataSets, integration.Calendars}
+	integration.DataSets, integration.Calendars, integration.ReadMatters, integration.WriteMatters}
 
 // checking collects what is wrong with settings.
 type checking struct {
@@ -107,7 +107,10 @@ func (c *checking) columns() {
 func (c *checking) ways(data string) {
 	c.unless(c.Source != "" || !slices.Contains(c.May, integration.Tickets) && c.Sends != integration.SendsAnswers,
 		"source", "请选择工单来源", "Choose the source of its tickets.")
-	c.unless(len(c.Kinds) > 0 || c.Sends == "" || c.Sends == integration.SendsAnswers, "kinds", "请选择送出哪些事项", "Choose the kinds that go out.")
+	reads := slices.Contains(c.May, integration.ReadMatters)
+	c.unless(reads || !slices.Contains(c.May, integration.WriteMatters), "may", "登记事项的密钥也要能查询事项", "A key that writes matters reads them too.")
+	c.unless(len(c.Kinds) > 0 || !reads && (c.Sends == "" || c.Sends == integration.SendsAnswers),
+		"kinds", "请选择送出哪些事项", "Choose the kinds that go out.")
 	c.unless(len(c.Sets) > 0 || !slices.Contains(c.May, integration.DataSets), "sets", "请选择数据集", "Choose its data sets.")
 	if c.Address != "" {
 		at, err := url.Parse(c.Address)

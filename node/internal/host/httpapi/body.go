@@ -89,7 +89,7 @@ func (c *call) body(into any) error {
 		return err
 	}
 	var value any
-	if c.route.Permission == route.Key {
+	if c.route.Repeat == route.ByContent {
 		value, data, err = parseLoosely(data, reflect.TypeOf(into))
 	} else {
 		value, err = parse(data)
@@ -116,7 +116,7 @@ func badJSON(err error) error {
 	return problem{
 		status: http.StatusBadRequest,
 		code:   "bad_json",
-		zh:     "请求内容无法读取，请刷新页面后重试",
-		en:     "The request cannot be read. Reload the page and try again.",
+		zh:     "请求内容不是有效的 JSON；在浏览器里请刷新页面后重试",
+		en:     "The body is not valid JSON. In a browser, reload the page and try again.",
 	}
 }

@@ -5,6 +5,7 @@ import (
 	"strconv"
 	"time"
 
+	"github.com/fengqiao/fengqiao/node/api"
 	"github.com/fengqiao/fengqiao/node/internal/core/ledger"
 	"github.com/fengqiao/fengqiao/node/internal/core/route"
 	"github.com/fengqiao/fengqiao/node/internal/core/view"
@@ -14,22 +15,58 @@ import (
 func streamRoutes() []route.Route {
 	return []route.Route{
 		route.New(route.Route{Right: route.Alarms, Method: route.Get, Path: "/events", ID: "streamEvents", Locked: true,
-			Answers: "text/event-stream", Query: []route.Param{{Name: "quiet", Kind: route.Boolean}},
+			Answers: mediaEvents, Query: []route.Param{{Name: "quiet", Kind: route.Boolean}},
 			Summary: "Changes as they happen (SSE); quiet, for a phone in a pocket, has only what calls its person"},
 			rawHandler(func(c *call) error { return c.events(false) })),
-		route.New(route.Route{Right: route.Wall, Method: route.Get, Path: "/wall/events", ID: "streamWall", Answers: "text/event-stream",
+		route.New(route.Route{Right: route.Wall, Method: route.Get, Path: "/wall/events", ID: "streamWall", Answers: mediaEvents,
 			Summary: "Changes for the wall (SSE)"},
 			rawHandler(func(c *call) error { return c.events(true) })),
 	}
 }
 
-// liveEvent is one change on a stream: which record, never what.
-type liveEvent struct {
-	N    uint64 `json:"n"`
-	ID   string `json:"id,omitempty"`
-	Kind string `json:"kind"`
-	New  bool   `json:"new,omitempty"`
+// streamEvents gives the type of the data of each event that a stream sends, for the OpenAPI document.
+var streamEvents = map[string]any{"hello": StreamHello{}, "ping": StreamStatus{}, "change": StreamChange{}, "alarm": StreamChange{},
+	"presence": StreamPresence{}, "reset": StreamReset{}}
+
+// StreamStatus is what every page shows. It has both languages, since a stream does not follow the page's.
+type StreamStatus struct {
+	ServerTime int64       `json:"server_time" description:"Unix milliseconds."`
+	Line       StreamText  `json:"line" description:"The state of the link to the county, in words."`
+	LineBad    bool        `json:"line_bad"`
+	OnShift    bool        `json:"on_shift" description:"The roster lends the listener the duty officer's role."`
+	Catalogue  string      `json:"catalogue" description:"Changes when kinds, organisations or accounts change."`
+	Notice     *StreamText `json:"notice,omitempty" description:"A warning for the top of every page."`
 }
+
+// StreamText is a text in both languages.
+type StreamText struct {
+	ZH string `json:"zh"`
+	EN string `json:"en"`
+}
+
+// StreamHello opens a stream.
+type StreamHello struct {
+	StreamStatus
+	Head uint64 `json:"head" description:"The number of the newest change."`
+	Boot string `json:"boot" description:"Changes when the box has restarted."`
+}
+
+// StreamChange says which record changed, never what.
+type StreamChange struct {
+	N    uint64 `json:"n" description:"The number of the change, or 0 for one that is not stored, such as an incoming call."`
+	ID   string `json:"id,omitempty" description:"The record. A wall is not told."`
+	Kind string `json:"kind"`
+	New  bool   `json:"new,omitempty" description:"The record was created."`
+}
+
+// StreamPresence says who else has a record open.
+type StreamPresence struct {
+	ID     string        `json:"id"`
+	Others []api.Present `json:"others"`
+}
+
+// StreamReset says that changes were missed, so everything has to be read again.
+type StreamReset struct{}
 
 const (
 	pingEvery   = 15 * time.Second
@@ -58,22 +95,14 @@ func (c *call) events(wall bool) error {
 	if err != nil {
 		return err
 	}
-	// now is what every page shows, in both languages: a stream does not
-	// follow the page's.
-	now := func() map[string]any {
+	now := func() StreamStatus {
 		line, well := box.Views.Status()
-		notice := box.Views.NoticeFor(c.caller)
-		said := map[string]any{
-			"server_time": time.Now().UnixMilli(),
-			"line":        map[string]string{"zh": line.ZH, "en": line.EN},
-			"line_bad":    !well,
-			"on_shift":    c.caller.OnShift(),
-			"catalogue":   strconv.FormatUint(box.Ledger.Policy.Load().Version, 10), // its version; of organisations and people too
+		status := StreamStatus{ServerTime: time.Now().UnixMilli(), Line: StreamText{line.ZH, line.EN}, LineBad: !well,
+			OnShift: c.caller.OnShift(), Catalogue: strconv.FormatUint(box.Ledger.Policy.Load().Version, 10)}
+		if notice := box.Views.NoticeFor(c.caller); notice.ZH != "" {
+			status.Notice = &StreamText{notice.ZH, notice.EN}
 		}
-		if notice.ZH != "" {
-			said["notice"] = map[string]string{"zh": notice.ZH, "en": notice.EN}
-		}
-		return said
+		return status
 	}
 	ping := func(send func(string, string, any) error) error { return send("", "ping", now()) }
 	one := func(send func(string, string, any) error, e ledger.Event) error {
@@ -88,12 +117,12 @@ func (c *call) events(wall bool) error {
 			if wall || !looks {
 				return nil
 			}
-			return send("", "presence", map[string]any{"id": e.Record.String(), "others": others})
+			return send("", "presence", StreamPresence{ID: e.Record.String(), Others: others})
 		}
 		if wall && !box.Views.AffectsWall(e) || !wall && !box.Views.MayReceive(c.caller, e) {
 			return nil
 		}
-		out := liveEvent{N: e.N, Kind: e.Kind, New: e.New}
+		out := StreamChange{N: e.N, Kind: e.Kind, New: e.New}
 		if !wall && !e.Record.IsZero() {
 			out.ID = e.Record.String()
 		}
@@ -107,8 +136,7 @@ func (c *call) events(wall bool) error {
 		return send(strconv.FormatUint(e.N, 10), name, out)
 	}
 	start := func(send func(string, string, any) error) error {
-		hello := now()
-		hello["head"], hello["boot"] = head, box.System.Upkeep.Boot()
+		hello := StreamHello{StreamStatus: now(), Head: head, Boot: box.System.Upkeep.Boot()}
 		if err := send(strconv.FormatUint(head, 10), "hello", hello); err != nil {
 			return err
 		}
@@ -118,7 +146,7 @@ func (c *call) events(wall bool) error {
 		}
 		missed, ok, err := box.Ledger.EventsAfter(last, resumeLimit)
 		if err != nil || !ok || len(missed) == resumeLimit {
-			return send("", "reset", map[string]any{})
+			return send("", "reset", StreamReset{})
 		}
 		for _, e := range missed {
 			if err := one(send, e); err != nil {
@@ -143,7 +171,7 @@ func (c *call) events(wall bool) error {
 				}
 			case events, ok := <-ch:
 				if !ok {
-					return send("", "reset", map[string]any{})
+					return send("", "reset", StreamReset{})
 				}
 				if err := c.stillAllowed(); err != nil {
 					return err

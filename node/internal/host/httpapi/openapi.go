@@ -10,6 +10,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/goccy/go-yaml"
 	"github.com/santhosh-tekuri/jsonschema/v6"
 	"github.com/santhosh-tekuri/jsonschema/v6/kind"
 	sjson "github.com/swaggest/jsonschema-go"
@@ -24,6 +25,9 @@ import (
 // from the Go types by reflection, inputs are closed to unknown fields.
 func document(routes []route.Route) ([]byte, error) {
 	d := &documentBuilder{schemas: map[string]any{}, types: map[string]reflect.Type{}, inputs: map[string]bool{}}
+	if err := yaml.UnmarshalWithOptions(guideText, &d.guide, yaml.Strict()); err != nil {
+		return nil, fmt.Errorf("httpapi: operations.yaml: %w", err)
+	}
 	paths := map[string]map[string]any{}
 	for _, r := range routes {
 		path, params := openPath(r.Path)
@@ -39,6 +43,9 @@ func document(routes []route.Route) ([]byte, error) {
 	if _, err := d.ref(reflect.TypeFor[api.Problem](), false); err != nil {
 		return nil, err
 	}
+	if err := d.describeFields(); err != nil {
+		return nil, err
+	}
 	for name, schema := range d.schemas {
 		if !d.inputs[name] {
 			openEnums(schema)
@@ -49,8 +56,7 @@ func document(routes []route.Route) ([]byte, error) {
 		"info": map[string]any{
 			"title":       "Fengqiao",
 			"version":     "1",
-			"description": "Interface of one township box. Errors are RFC 9457 problems; every write of a person carries an Idempotency-Key.",
-			"contact":     map[string]any{"url": "https://github.com/fengqiao/fengqiao"},
+			"description": d.guide.Description,
 		},
 		"paths":      paths,
 		"servers":    []any{map[string]any{"url": apiBase}},
@@ -89,6 +95,7 @@ type documentBuilder struct {
 	types   map[string]reflect.Type
 	schemas map[string]any
 	inputs  map[string]bool // the schemas that some request uses
+	guide   guide
 }
 
 func (d *documentBuilder) operation(r *route.Route, params []string) (map[string]any, error) {
@@ -104,12 +111,12 @@ func (d *documentBuilder) operation(r *route.Route, params []string) (map[string
 	if r.Writes() {
 		op["x-repeat"] = string(r.Repeat)
 	}
-	if r.Writes() && r.Permission != route.Key {
+	if r.NeedsIdempotencyKey() {
 		list = append(
 			list,
 			header("Idempotency-Key", map[string]any{"type": "string", "minLength": 8, "maxLength": 64, "pattern": "^[A-Za-z0-9_-]+$"}),
 		)
-		if r.Permission != route.Public {
+		if r.Permission != route.Public && r.Permission != route.Key {
 			list = append(list, header("X-CSRF-Token", map[string]any{"type": "string"}))
 		}
 	}
@@ -136,7 +143,13 @@ func (d *documentBuilder) operation(r *route.Route, params []string) (map[string
 		answer["headers"] = map[string]any{
 			"ETag": map[string]any{"description": "The version to send as If-Match.", "schema": map[string]any{"type": "string"}}}
 	}
-	if r.Answers != "" {
+	if r.Answers == mediaEvents {
+		content, err := d.eventStream()
+		if err != nil {
+			return nil, err
+		}
+		answer["content"] = content
+	} else if r.Answers != "" {
 		answer["content"] = binary(r.Answers)
 	}
 	if out := responseType(r); out != nil {
@@ -151,7 +164,20 @@ func (d *documentBuilder) operation(r *route.Route, params []string) (map[string
 		answers[fmt.Sprint(status)] = map[string]any{"$ref": "#/components/responses/" + fmt.Sprint(status)}
 	}
 	op["responses"], op["description"] = answers, r.Summary+". "+whoMay(r)
-	return op, nil
+	return op, d.guide.Operations[r.ID].addTo(op, answer, whoMay(r))
+}
+
+const mediaEvents = "text/event-stream"
+
+// eventStream describes server-sent events. OpenAPI 3.1 has no keyword for them, so x-events gives the schema of each one's data.
+func (d *documentBuilder) eventStream() (content map[string]any, err error) {
+	events := map[string]any{}
+	for name, data := range streamEvents {
+		if events[name], err = d.ref(reflect.TypeOf(data), false); err != nil {
+			return nil, err
+		}
+	}
+	return map[string]any{mediaEvents: map[string]any{"schema": map[string]any{"type": "string", "x-events": events}}}, nil
 }
 
 // responseType is the type from which the schema of a route's JSON response is derived, or nil if it has none.

@@ -371,14 +371,20 @@ var (
 	errNoKey = problem{
 		status: http.StatusBadRequest,
 		code:   "idempotency_key_required",
-		zh:     "请求缺少提交编号，请刷新页面后重试",
-		en:     "The request has no Idempotency-Key. Reload the page.",
+		zh:     "请求缺少请求头 Idempotency-Key：自定的 8 至 64 个字母或数字，重发时保持不变",
+		en:     "The header Idempotency-Key is missing. Choose 8 to 64 letters or digits, and send the same when you repeat the request.",
 	}
 	errBadKey = problem{
 		status: http.StatusBadRequest,
 		code:   errNoKey.code,
 		zh:     "提交编号（Idempotency-Key）要有 8 至 64 个字母、数字、- 或 _",
 		en:     "An Idempotency-Key has 8 to 64 letters, digits, - or _.",
+	}
+	errNotByKey = problem{
+		status: http.StatusUnauthorized,
+		code:   "session_expired",
+		zh:     "这个地址要由人登录，不接受密钥。密钥请用 /api/v1/matters，见 /manual/zh-CN/api",
+		en:     "This address is for people who have signed in, and takes no key. Keys use /api/v1/matters; see /manual/en/api.",
 	}
 	errCSRF = problem{
 		status: http.StatusForbidden,
@@ -393,14 +399,16 @@ func (c *call) admit() error {
 		if c.caller.Lang = c.lang(); readsOwnRequest(c.route) {
 			return nil
 		}
-		return c.checkQuery()
+		return cmp.Or(c.checkQuery(), c.writeKey())
 	}
 	if c.route.Permission == route.Public || c.route.Permission == route.Wall.Permission && c.renewDisplay() {
 		c.caller.Lang = c.lang()
 		return c.form()
 	}
 	token := c.sessionToken()
-	if token == "" {
+	if token == "" && c.Credential() != "" {
+		return errNotByKey
+	} else if token == "" {
 		return errs.ErrSession
 	}
 	var err error
@@ -437,9 +445,9 @@ func (c *call) form() error {
 	return c.writeKey()
 }
 
-// writeKey takes the idempotency key that every write needs, and the caller's answers to the questions of the screening.
+// writeKey takes the idempotency key that a write needs, and the caller's answers to the questions of the screening.
 func (c *call) writeKey() error {
-	if !c.route.Writes() {
+	if !c.route.NeedsIdempotencyKey() {
 		return nil
 	}
 	key := c.GetHeader("Idempotency-Key")

@@ -3,7 +3,7 @@
 // the key works on whichever box holds the seat.
 //
 // Input is idempotent, because ids are derived from its content, and unreadable input raises an alarm. A leader
-// approves every export for one version of its settings, so an administrator cannot use a key to read casework.
+// approves every export for one version of its settings, so an administrator alone cannot make a key read casework.
 // Restricted matters and accusations are never exported. After a restore, a key reads nothing until it is confirmed.
 // The outbox holds no content: a message is built when it is sent, and retried until a person gives up on it.
 package integration

@@ -87,9 +87,15 @@ func (b *Service) Admit(key, address, use string) (*System, error) {
 	return s, b.Allows(s, address, use)
 }
 
+// Readmit checks the key of a request again after that has waited. It does not count as another request.
+func (b *Service) Readmit(c Call, use string) (*System, error) {
+	b.Excuse(c.System)
+	return b.Admit(c.Credential(), c.Address(), use)
+}
+
 // Allows holds a system that is known to its limits, and counts the request.
 func (b *Service) Allows(s *System, address, use string) error {
-	reads := slices.Contains([]string{DataSets, Calendars, Outbox}, use)
+	reads := slices.Contains(reading, use)
 	switch {
 	case s.Revoked:
 		return errRevoked
@@ -99,7 +105,7 @@ func (b *Service) Allows(s *System, address, use string) error {
 		return errPlace
 	case !s.Can(use):
 		return errUse
-	case !s.Approved && reads:
+	case !s.Approved && (reads || use == WriteMatters):
 		return errApproval
 	case b.paces.Take(s.ID, ratelimit.Limit{Burst: s.Pace, Refill: time.Minute}, b.app.Node.JobTime()) > 0:
 		return errPace
@@ -157,7 +163,7 @@ func About[In, Out any](b *Service, take func(Call, In) (Out, error)) func(*rout
 // the body, and the log has what came of it.
 func Route[In, Out any](b *Service, use string, r route.Route, take func(Call, In) (Out, error)) route.Route {
 	if r.Permission = route.Key; r.Method != route.Get {
-		r.Repeat = route.ByContent
+		r.Repeat = cmp.Or(r.Repeat, route.ByContent)
 	}
 	described := route.New(r, func(*route.Call, In) (out Out, err error) { return out, errs.ErrForbidden })
 	described.Take = func(c *route.Call, body func(any) error) (out any, err error) {
@@ -173,7 +179,9 @@ func Route[In, Out any](b *Service, use string, r route.Route, take func(Call, I
 			})
 		}
 		if unread != nil {
-			b.Used(s, c.Address(), use, errUnread)
+			if b.Used(s, c.Address(), use, errUnread); use == ReadMatters { // A mistyped search loses nothing.
+				return nil, unread
+			}
 			return nil, cmp.Or(b.RingRefused(c.Context, s), unread)
 		}
 		b.Used(s, c.Address(), use, err)

@@ -44,6 +44,7 @@ func (s *System) gets() string {
 	}
 	for _, use := range []struct{ id, words string }{
 		{DataSets, "获准的数据集"}, {Calendars, "值班和调解日历"}, {Open311, "经 Open311 查询的诉求及其进度"},
+		{ReadMatters, "获准种类的事项（编号、进度、类别、受理后的标题和内容、核实后的结果；姓名和电话已遮蔽）"},
 	} {
 		if s.Can(use.id) {
 			parts = append(parts, use.words)

@@ -21,6 +21,16 @@ const (
 	DataSets  = "datasets"
 	Calendars = "calendars"
 	Outbox    = "outbox" // follows from Sends
+
+	ReadMatters  = "read_matters" // of the Kinds
+	WriteMatters = "write_matters"
+)
+
+var (
+	// reading are the uses that hand data out. A leader agrees to them.
+	reading = []string{DataSets, Calendars, Outbox, ReadMatters}
+	// bringing are the uses that bring data in. Somebody is told if that is refused.
+	bringing = []string{Alarms, Tickets, Calls, Receipts, Open311, WriteMatters}
 )
 
 // What goes out to a system.
@@ -38,7 +48,7 @@ const SourcePetition = "petition"
 // a name here stays.
 type SystemSettings struct {
 	Name  string   `json:"name" required:"true" minLength:"1" maxLength:"40"`
-	May   []string `json:"may" required:"true" maxItems:"7"`
+	May   []string `json:"may" required:"true" maxItems:"9"`
 	Until string   `json:"until" required:"true" maxLength:"10"`             // the last day of its key
 	Pace  int      `json:"pace" required:"true" minimum:"1" maximum:"12000"` // requests a minute
 	From  []string `json:"from,omitempty" maxItems:"20"`                     // addresses and networks; none: any
@@ -68,7 +78,7 @@ type SystemSettings struct {
 
 // Reads reports whether anything of the township's work goes to the system.
 func (s *SystemSettings) Reads() bool {
-	return s.Sends != "" || slices.Contains(s.May, DataSets) || slices.Contains(s.May, Calendars)
+	return s.Sends != "" || slices.ContainsFunc(s.May, func(use string) bool { return slices.Contains(reading, use) })
 }
 
 // System is one as it stands now.

@@ -210,8 +210,7 @@ const refusalsShown = 12 * time.Hour
 func refusedSince(used []SystemUse, since int64) (n int64) {
 	uncounted := []string{"ok", errKey.Code, errRevoked.Code, errOver.Code, errUnconfirmed.Code, "unknown_device"}
 	for _, u := range used {
-		brings := slices.Contains([]string{Alarms, Tickets, Calls, Receipts, Open311}, u.Use)
-		if brings && u.At >= since && !slices.Contains(uncounted, u.Result) {
+		if slices.Contains(bringing, u.Use) && u.At >= since && !slices.Contains(uncounted, u.Result) {
 			n += u.Count
 		}
 	}

@@ -51,6 +51,8 @@ func (s *wordSearch) Find(ctx context.Context, within api.SearchInput) (iter.Seq
 	}, hits.Total > int64(len(hits.IDs)), nil
 }
 
+func (s *wordSearch) Incomplete() bool { return s.state.Rebuilding || s.state.Partial }
+
 func (s *wordSearch) Explain(ctx context.Context, listed []string, keep func(lookup.Found) (bool, error)) (_ api.SearchResult, err error) {
 	out := s.state
 	if out.Alike || len(listed) == 0 {

@@ -2,16 +2,19 @@ package upkeep
 
 import (
 	"errors"
+	"math"
 	"strconv"
 
 	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/node/api"
+	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/core/audit"
 	"github.com/fengqiao/fengqiao/node/internal/core/policy"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
 	"github.com/fengqiao/fengqiao/node/internal/core/route"
 	"github.com/fengqiao/fengqiao/node/internal/core/view"
 	"github.com/fengqiao/fengqiao/node/internal/lib/errs"
+	"github.com/fengqiao/fengqiao/node/internal/model/integration"
 )
 
 const (
@@ -118,6 +121,13 @@ func (b *Upkeep) auditPeople(c *route.Call, _ route.None) (AuditPeople, error) {
 		for _, id := range p.People(tenant) {
 			out.Items = append(out.Items, AuditPerson{ID: id.String(), Name: b.Lookup.StaffName(id), Username: p.Accounts[id].Username})
 		}
+		err := b.Ledger.EachBetween(records.KeyOf("c", tenant, integration.KindSystem), 0, math.MaxInt64, func(r *domain.Record) error {
+			out.Items = append(out.Items, AuditPerson{ID: r.ID.String(), Name: r.Text("name")})
+			return nil
+		})
+		if err != nil {
+			return out, err
+		}
 	}
 	return out, nil
 }
@@ -182,6 +192,9 @@ func describeEntry(v *view.Viewer, e audit.Entry) (item api.AuditEntry, err erro
 	if e.Actor != "" {
 		item.ActorName = actorName(v, e.Actor)
 	}
+	if _, isProgram := programName(v, e.Actor); isProgram {
+		item.Role = v.KindTitle(integration.KindSystem)
+	}
 	if e.Source != nil {
 		item.Seq = e.Source.Seq
 	}
@@ -194,6 +207,9 @@ func describeEntry(v *view.Viewer, e audit.Entry) (item api.AuditEntry, err erro
 
 // actorName adds the user name to somebody of another township, whose name this box cannot read.
 func actorName(v *view.Viewer, actor string) string {
+	if name, isProgram := programName(v, actor); isProgram {
+		return name
+	}
 	name := v.AccountName(actor)
 	if id, account := accountOf(v, actor); account != nil && account.Tenant != v.Box.Ledger.Organisation() {
 		if _, readable := v.Box.Lookup.PersonalName(id); !readable {
@@ -201,6 +217,19 @@ func actorName(v *view.Viewer, actor string) string {
 		}
 	}
 	return name
+}
+
+// programName names an actor that is another system with a key.
+func programName(v *view.Viewer, actor string) (name string, isProgram bool) {
+	id, account := accountOf(v, actor)
+	if id.IsZero() || account != nil {
+		return "", false
+	}
+	r, err := v.Box.Ledger.Record(id)
+	if err != nil || r.Definition.ID != integration.KindSystem { // It is then shown like any unknown actor.
+		return "", false
+	}
+	return r.Text("name"), true
 }
 
 // accountOf returns no account for an entry without an actor, or of one that this box does not know.

@@ -95,10 +95,11 @@ var (
 	isTaking = isAction("export", "print", "handoff_package", "outbox_file")
 )
 
-// atNight leaves out the desk, whose work the night is.
+// atNight leaves out the desk, whose work the night is, and programs, which have no role.
 func atNight(e audit.Entry) bool {
 	hour := time.UnixMilli(e.At).In(records.Local).Hour()
-	return (hour >= 23 || hour < 5) && e.Role != domain.RoleDutyOfficer && (isOrdinaryReveal(e) || isSearch(e) || isTaking(e))
+	usual := e.Role == domain.RoleDutyOfficer || e.Role == "" && e.Actor != ""
+	return (hour >= 23 || hour < 5) && !usual && (isOrdinaryReveal(e) || isSearch(e) || isTaking(e))
 }
 
 func isBulkExport(e audit.Entry) bool {

@@ -10,7 +10,7 @@ import type { components } from '../../shared/schema'
 import { useReference } from '../../shared/stores/reference'
 import { useSession } from '../../shared/stores/session'
 import OutboxPanel from './OutboxPanel.vue'
-import { does, type System } from './presets'
+import { choosesKinds, does, type System } from './presets'
 import SignalMapping from './SignalMapping.vue'
 import TicketFiles from './TicketFiles.vue'
 import TicketMapper from './TicketMapper.vue'
@@ -34,7 +34,7 @@ const lives = computed(() => ['active', 'unapproved'].includes(props.system.stat
 
 /** outward is what a leader agrees to. */
 const outward = computed(() => [
-  ...(s.value.sends && s.value.sends !== 'answers' ? s.value.kinds ?? [] : []).map((k) => say(reference.kind(k)?.title)),
+  ...(choosesKinds(s.value) ? s.value.kinds ?? [] : []).map((k) => say(reference.kind(k)?.title)),
   ...props.sets.filter((set) => s.value.may.includes('datasets') && s.value.sets?.includes(set.id)).map((set) => set.title),
   ...props.system.columns,
 ].join(t('mark.and')))
@@ -57,6 +57,9 @@ const renew = () => change(async () => emit('key', await api.post('/systems/{id}
       <span class="grow wrap">
         {{ t(system.approved ? 'goesOut' : 'wouldGoOut') }}{{ outward }}
         <template v-if="s.sends && (s.address || s.folder)"> → <code>{{ s.address || s.folder }}</code></template>
+        <small v-if="s.may.includes('read_matters')" class="soft scope">
+          {{ t('programReads') }}<template v-if="s.may.includes('write_matters')"> {{ t('programWrites') }}</template>
+        </small>
       </span>
       <button
         v-if="session.has('leader')" type="button" class="btn" :class="{ main: !system.approved }" :disabled="busy"
@@ -100,3 +103,6 @@ const renew = () => change(async () => emit('key', await api.post('/systems/{id}
 </template>
 
 <style scoped src="./door.css" />
+<style scoped>
+.scope { display: block; }
+</style>

@@ -9,7 +9,7 @@ import type { components } from '../../shared/schema'
 import { useReference } from '../../shared/stores/reference'
 import LinesField from './LinesField.vue'
 import OutColumns from './OutColumns.vue'
-import { outgoing, sources, uses, type Settings } from './presets'
+import { choosesKinds, outgoing, sources, uses, type Settings } from './presets'
 import { useSystemSave } from './stored'
 import BrokerFields from './BrokerFields.vue'
 import TextField from '../../forms/TextField.vue'
@@ -71,7 +71,7 @@ const submit = () => run(() => save().catch((e: unknown) => {
         </select>
       </label>
     </div>
-    <fieldset v-if="s.sends && s.sends !== 'answers'">
+    <fieldset v-if="choosesKinds(s)">
       <legend>{{ t('kinds') }}</legend>
       <CheckGroup v-model="s.kinds" :choices="kinds.map((k) => ({ value: k.id, text: say(k.title) }))" />
     </fieldset>

@@ -18,6 +18,7 @@ export const t = dictionary({
   platform: { zh: '上级平台', en: 'Platform above' },
   department: { zh: '其他部门', en: 'Another department' },
   reader: { zh: '数据共享', en: 'Shared data' },
+  program: { zh: '业务程序', en: 'A program' },
   another: { zh: '其他', en: 'Another' },
   tickets: { zh: '接收工单', en: 'Brings tickets' },
   alarms: { zh: '接收告警和读数', en: 'Brings alarms and readings' },
@@ -26,6 +27,14 @@ export const t = dictionary({
   open311: { zh: '代群众提交和查询诉求', en: 'Submits and follows requests' },
   datasets: { zh: '数据集', en: 'Data sets' },
   calendars: { zh: '值班和调解日历', en: 'Calendars' },
+  read_matters: { zh: '查询和跟踪事项', en: 'Reads and follows matters' },
+  write_matters: { zh: '登记事项和补充说明', en: 'Creates matters and adds notes' },
+  programReads: {
+    zh: '它能查到本乡镇这些种类的全部事项，含以往的：编号、进度、类别，受理后的标题和内容，核实后的结果。姓名和电话已遮蔽，限制知悉的事项查不到。',
+    en: 'It reads all of the township’s matters of these kinds, past ones too: number, progress and type, the text once accepted, ' +
+      'and the checked result. Names and telephones are masked, and restricted matters are left out.',
+  },
+  programWrites: { zh: '它还能登记新事项和补充说明，不能办理或审批。', en: 'It also creates matters and adds notes, but cannot handle or approve any.' },
   sends: { zh: '推送内容', en: 'What is sent' },
   nothing: { zh: '不送', en: 'Nothing' },
   sendsAnswers: { zh: '工单的答复', en: 'Answers to its tickets' },

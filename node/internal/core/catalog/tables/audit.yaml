@@ -137,6 +137,8 @@ tables:
       - {code: resume_sends, zh: 恢复或换机后继续发送, en: Resumed sending after a restore or a change of box}
       - {code: outbox_give_up, zh: 放弃送出, en: Gave up sending}
       - {code: dataset_fetch, zh: 外部系统取走数据集, en: A system fetched a data set}
+      - {code: key_create, zh: 外部系统凭密钥登记事项, en: A program created a matter}
+      - {code: key_note, zh: 外部系统凭密钥补充事项, en: A program added a note}
       - {code: handoff_package, zh: 生成移送材料包, en: Made a hand-off package}
       - {code: handoff_receipt, zh: 登记移送回执, en: Entered a receipt}
       - {code: open_picture, zh: 查看视频点位, en: Opened a camera's picture}
