@@ -96,12 +96,12 @@ const file = computed(() => `data:application/json;charset=utf-8,${encodeURIComp
       <button type="button" class="btn" :disabled="layout.pages.length > 11" @click="add">＋ {{ t('screen.add') }}</button>
     </div>
     <div class="row">
-      <select v-model="page.id" class="input pick" :aria-label="t('screen.onePage')">
+      <select v-model="page.id" class="input choice" :aria-label="t('screen.onePage')">
         <option v-for="o in pages" :key="o.id" :value="o.id">{{ o.title }}</option>
       </select>
       <DragList v-model="page.panels" :label="t('screen.panels')" :name="nameOf" />
       <ChoiceSelect
-        model-value="" class="pick" required :choices="addable" :disabled="page.panels.length > 7" :placeholder="t('screen.addPanel')"
+        model-value="" class="choice" required :choices="addable" :disabled="page.panels.length > 7" :placeholder="t('screen.addPanel')"
         :label="t('screen.addPanel')" @update:model-value="page.panels.push($event as string)"
       />
     </div>
@@ -121,5 +121,5 @@ const file = computed(() => `data:application/json;charset=utf-8,${encodeURIComp
 <style scoped>
 .layouts { display: grid; grid-template-columns: minmax(0, 1fr); gap: 10px; }
 .seconds { width: 100px; }
-.pick { width: 150px; }
+.choice { width: 150px; }
 </style>
