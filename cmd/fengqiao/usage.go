@@ -45,6 +45,9 @@ func localize(root *cobra.Command, lang string) {
 		c.InitDefaultHelpFlag()
 		c.Flag("help").Usage = "显示本说明 / show this help"
 		c.Flags().VisitAll(func(f *pflag.Flag) { f.Usage = half(f.Usage, lang) })
+		if c.HasParent() && !c.Runnable() { // Cobra would answer a misspelt subcommand with the help, and exit with 0.
+			c.Args, c.RunE = cobra.NoArgs, func(c *cobra.Command, _ []string) error { return c.Help() }
+		}
 		if c.Args != nil {
 			c.Args = naming(c.Args)
 		}

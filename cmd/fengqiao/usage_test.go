@@ -67,6 +67,7 @@ func TestWrongCommandLinesAreExplained(t *testing.T) {
 		{"search --data d well", "missing flag --user: account whose rights apply\nUsage: fengqiao search WORDS [flags]\n",
 			"缺少选项 --user：以谁的权限检索（账号）\n用法：fengqiao search WORDS [选项]\n"},
 		{"backup restore --data d", "missing argument FILE\n", "缺少参数 FILE\n"},
+		{"backup nwo", `unexpected argument "nwo"`, `多余的参数 "nwo"`},
 		{"backup verify a b", `unexpected argument "b"`, `多余的参数 "b"`},
 		{"county level --data d x", `N must be the number of a rules level, not "x"`, `N 应是规则级别的数字，而不是 "x"`},
 		{"chek", "unknown command \"chek\"\n\nDid you mean:\n\tcheck\n", "没有命令 \"chek\"\n\n是不是：\n\tcheck\n"},

@@ -211,7 +211,7 @@ func (f *windowFlags) child(ctx context.Context, log *slog.Logger) {
 			err = runBehind(run)
 		}
 		if ctx.Err() == nil {
-			log.Error("the window ended and begins again", "err", err)
+			log.Error("the portal ended and begins again", "err", err)
 		}
 		err = nil
 		select {
@@ -235,7 +235,7 @@ func (f *windowFlags) connect(ctx context.Context, log *slog.Logger, n *node.Nod
 			if err == nil {
 				return
 			}
-			log.Info("the window is not connected yet", "err", err)
+			log.Info("the portal is not connected yet", "err", err)
 		}
 		select {
 		case <-time.After(windowPause):

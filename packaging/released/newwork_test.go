@@ -1,6 +1,7 @@
 package released_test
 
 import (
+	"errors"
 	"net/http"
 	"net/http/httptest"
 	"path/filepath"
@@ -8,7 +9,9 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/fengqiao/fengqiao/node"
 	"github.com/fengqiao/fengqiao/node/api"
+	"github.com/fengqiao/fengqiao/node/service"
 	"github.com/fengqiao/fengqiao/packaging/released/internal/boxtest"
 )
 
@@ -40,6 +43,9 @@ func writeOn(t *testing.T, sample boxtest.Sample, dir, box string) {
 	}
 	if box == "lone" {
 		dispatchedEventHasItsMessage(t, duty, boxtest.Shown(t, server.URL))
+	}
+	if box == "lone" && sample.Level >= 2 { // Level 1 knows no other systems.
+		keyReadsOldMatters(t, server.URL, n)
 	}
 	briefHasOldWorkAndDecisions(t, duty)
 	if box != "county" { // which has no such desk
@@ -90,4 +96,31 @@ func hasHolidays(p *boxtest.Person, year int) bool {
 	var calendar struct{ Items []stored }
 	p.Do(http.MethodGet, "/calendar", nil, &calendar)
 	return slices.ContainsFunc(calendar.Items, func(y stored) bool { return y.Year == year && y.Off > 0 })
+}
+
+// keyReadsOldMatters also creates one, which needs no newer rules.
+func keyReadsOldMatters(t *testing.T, url string, n *node.Node) {
+	var system struct{ ID, Key string }
+	settings := map[string]any{"name": "升级后的程序", "may": []string{"read_matters", "write_matters"}, "kinds": []string{"event"},
+		"pace": 600, "until": "2028-01-01"}
+	boxtest.SignIn(t, url, "system_admin", boxtest.Password).Do(http.MethodPost, "/systems", settings, &system)
+	leader := boxtest.SignIn(t, url, "lead01", boxtest.Password)
+	var systems struct {
+		Items []struct{ ID, Version string }
+	}
+	leader.Do(http.MethodGet, "/systems", nil, &systems)
+	seen := systems.Items[len(systems.Items)-1].Version
+	leader.Do(http.MethodPut, "/systems/"+system.ID+"/approval", map[string]any{"agreed": true, "seen": seen}, nil)
+
+	key := map[string]string{"credential": system.Key, "limit": "200"}
+	var created struct{ ID string }
+	var page struct{ Items []struct{ ID, Title string } }
+	event := map[string]any{"kind": "event", "fields": map[string]any{"title": "程序登记的示例", "type": "01"}}
+	err := errors.Join(n.Box.Call(t.Context(), service.Caller{}, "createMatter", key, event, &created),
+		n.Box.Call(t.Context(), service.Caller{}, "followMatters", key, nil, &page))
+	for _, title := range []string{"示例占道", "程序登记的示例"} {
+		if err != nil || !slices.ContainsFunc(page.Items, func(m struct{ ID, Title string }) bool { return m.Title == title }) {
+			t.Errorf("a key does not read %s among %v: %v", title, page.Items, err)
+		}
+	}
 }

@@ -145,7 +145,7 @@ function around(p: Offer, size: Size, deep: number): Picture[] {
   const shares = p.fills(p.panels[0]) < Infinity // The large panel leaves room above and below it.
   const { main, top, rest } = split(p, shares && fills(p.panels.slice(1)) > 2 * height ? ['year'] : [])
   const under = rest.filter(isChart).slice(0, shares ? 1 : 0)
-  const room = large ? 2 * sides(size) : Math.floor(size.width / (p.id === 'brief' ? prose : column))
+  const room = large ? 2 * sides(size) : Math.max(1, Math.floor(size.width / (p.id === 'brief' ? prose : column)))
   function filled(own: string[], n: number) {
     const columns = balanced(own, Math.min(n, own.length), deep, fills)
     while (columns.length < n) columns.splice(emergency ? 0 : n, 0, []) // What is done about an emergency stays on the right.

@@ -78,7 +78,7 @@ func (b *Citizens) JoinWindow(_ envelope.Hash, from net.Conn) {
 	}
 	to, err := b.app.Dial.Connect(context.Background(), dial.Portal, at.address)
 	if err != nil {
-		b.detour.logged.Do(func() { b.app.Log.Warn("a township does not reach the window through this box", "err", err) })
+		b.detour.logged.Do(func() { b.app.Log.Warn("a township does not reach the portal through this box", "err", err) })
 		return
 	}
 	var both sync.WaitGroup

@@ -44,7 +44,7 @@ func (b *Citizens) listenAll(ctx context.Context, lines map[string]*line) (again
 			if err != nil && ctx.Err() == nil {
 				l.note(err, 0)
 				b.detour.since.Store(0) // the county's box may have no window either
-				l.logged.Do(func() { b.app.Log.Warn("the window for the public is not reached", "organisation", tenant, "err", err) })
+				l.logged.Do(func() { b.app.Log.Warn("the portal is not reached", "organisation", tenant, "err", err) })
 			}
 		})
 	}

@@ -104,7 +104,7 @@ func (b *Citizens) ConnectWindow(ctx context.Context, c policy.Caller, invitatio
 		return err
 	}
 	if err := client.Pair(ctx, i.Secret, keys); err != nil {
-		b.app.Log.Warn("the window did not let the box in", "err", err)
+		b.app.Log.Warn("the portal did not let the box in", "err", err)
 		if errors.Is(err, wire.ErrUnknown) {
 			wrong.Add("invitation", "used", "这个接入码已用过或已过期，请重新生成", "This invitation was used or is over. Make another.")
 		} else {

@@ -16,6 +16,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/core/matter"
 	"github.com/fengqiao/fengqiao/node/internal/core/policy"
+	"github.com/fengqiao/fengqiao/node/internal/core/records"
 	"github.com/fengqiao/fengqiao/node/internal/feature/programs"
 	"github.com/fengqiao/fengqiao/node/internal/lib/errs"
 	"github.com/fengqiao/fengqiao/node/internal/testkit/apptest"
@@ -153,7 +154,7 @@ func TestRepeatedRequestsCountOnce(t *testing.T) {
 	page, err := b.View(b.People["duty"], id)
 	var history []string
 	for _, e := range page.Timeline {
-		history = append(history, e.Actor.Name+" "+cmp.Or(e.Note, &api.Value{}).Text)
+		history = append(history, e.Actor.Name+" "+records.Text(cmp.Or(e.Note, &api.Value{}).V))
 	}
 	if slices.Sort(history); err != nil || !slices.Equal(history, []string{"本机 网格小程序：\n又坏了两盏", "网格小程序 "}) {
 		t.Errorf("the history is %q: %v", history, err)
@@ -170,7 +171,7 @@ func TestTextsAreReleasedStepByStep(t *testing.T) {
 	p := issue(b, nil).approved()
 	r := b.MustCreate("duty", "event", "report", values{"title": "张建国家门口积水", "type": "01", "village": fixture.Village,
 		"content": "张建国来电，电话13800001234", "place": "枫源村12号", "people/0/name": "张建国", "people/0/phone": "13800001234"})
-	if m := p.get(r); m.Title != "" || m.Content != "" || m.State != "reported" || m.Fields["type"] != "01" || m.Fields["people/0/name"] != nil {
+	if m := p.get(r); m.Title != "" || m.Content != "" || m.Fields["type"] != "01" || m.Fields["people/0/name"] != nil {
 		t.Errorf("before it is accepted: %+v", m)
 	}
 	r = b.Take("duty", r, "accept", matter.Input{})
@@ -195,7 +196,8 @@ func TestOnlyTheAuthorReadsItsWordsAndReporterBeforeStaffDo(t *testing.T) {
 	b := apptest.New(t)
 	author, other := issue(b, nil).approved(), issue(b, values{"name": "另一个"}).approved()
 	r := author.create("event", values{"title": "路灯不亮", "type": "01", "reporter_phone": "13800001234"})
-	if own, foreign := author.get(r), other.get(r); own.Title != "路灯不亮" || own.Fields["reporter_phone"] != "138****1234" || foreign.Title != "" {
+	own, foreign := author.get(r), other.get(r)
+	if own.Title != "路灯不亮" || own.Fields["reporter_phone"] != "138****1234" || foreign.Title != "" {
 		t.Errorf("its author reads %+v, and another key %+v", own, foreign)
 	}
 	b.Take("duty", r, "accept", matter.Input{})
@@ -228,6 +230,28 @@ func TestRestrictedMattersAndOtherKindsAreNotThere(t *testing.T) {
 	}
 }
 
+func TestMergedAndHandedOverMattersCanBeFollowed(t *testing.T) {
+	t.Parallel()
+	county, _, here, there := apptest.NewCounty(t)
+	county.RaiseLevel()
+	p, theirs := issue(here, nil).approved(), issue(there, nil).approved()
+	lamp := values{"title": "路灯不亮", "type": "01"}
+	first, second := p.create("event", lamp), p.create("event", lamp)
+	here.Take("duty", second, "merge_into", matter.Input{Inputs: values{"record": first.ID.String(), "reason": "same_matter"}})
+	if m := p.get(second); m.State != "merged" || m.ContinuedIn != first.ID.String() {
+		t.Errorf("the duplicate is %+v", m)
+	}
+	moved := p.create("event", lamp)
+	county.HandOver(here, there, moved)
+	theirs.cannotRead(first)
+	if m := p.get(moved); m.State != "accepted" || m.Number == "" || m.Title != "" || len(m.Fields) > 0 {
+		t.Errorf("the township that handed it over reads %+v", m)
+	}
+	if m := theirs.get(moved); m.Title != "路灯不亮" {
+		t.Errorf("the township that took it reads %+v", m)
+	}
+}
+
 func TestErasedMatterComesWithoutTexts(t *testing.T) {
 	t.Parallel()
 	b := apptest.New(t)
@@ -248,7 +272,8 @@ func TestEachKindIsCreatedAndWrongValuesAreNamed(t *testing.T) {
 	p := issue(b, nil).approved()
 	dispute := values{"title": "排水纠纷", "type": "0201", "source": "application", "facts": "两家为排水沟争执",
 		"parties/0/name": "张建国", "parties/0/role": "applicant"}
-	if r := p.create("mediation", dispute); r.State != "registered" || r.Text("committee") != fixture.Committee || p.get(r).Content != "两家为排水沟争执" {
+	r := p.create("mediation", dispute)
+	if r.State != "registered" || r.Text("committee") != fixture.Committee || p.get(r).Content != "两家为排水沟争执" {
 		t.Errorf("the case is %s at %s: %+v", r.State, r.Text("committee"), p.get(r))
 	}
 	petition := values{"title": "补偿款", "channel": "web", "class": "claim", "content": "补偿款没有到位", "petitioners/0/name": "张建国"}

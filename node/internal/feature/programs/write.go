@@ -83,7 +83,7 @@ func (b *Programs) reportOf(c integration.Call, in NewMatter) (report intake.Rep
 	report = intake.Report{ID: requestID(c), Kind: in.Kind, Step: integration.StepTakeIn, Fields: route.Fields(in.Fields),
 		Confidential: in.Confidential}
 	var wrong errs.InputError
-	for _, key := range intake.ProgramMustSet(def) {
+	for _, key := range requiredPaths(def, report.Fields) {
 		if field, _ := def.FieldAt(key); report.Fields[key] == nil || report.Fields[key] == "" {
 			wrong.Add(key, "required", "请填写"+field.Title.ZH, field.Title.EN+" is required.")
 		}
@@ -111,6 +111,20 @@ func (b *Programs) reportOf(c integration.Call, in NewMatter) (report intake.Rep
 		return b.divertToDesk(def, tenant, report)
 	}
 	return report, nil
+}
+
+// requiredPaths lists what a new matter needs, and what each item of its groups needs, such as a person's name.
+func requiredPaths(def *domain.Definition, fields map[string]any) []string {
+	paths := intake.ProgramMustSet(def)
+	for given := range fields {
+		item := given[:strings.LastIndex(given, "/")+1]
+		for _, key := range []string{"name", "role"} {
+			if member, known := def.FieldAt(item + key); known && member.Required {
+				paths = append(paths, item+key)
+			}
+		}
+	}
+	return slices.Compact(slices.Sorted(slices.Values(paths)))
 }
 
 // divertToDesk turns a dispute into an event if the desk has to read it first, as the portal does with an application.

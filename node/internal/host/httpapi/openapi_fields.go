@@ -89,8 +89,12 @@ func (w fieldWriter) fields(chosen func(path string) bool) object {
 
 // fieldUnits says how the values of a type are written, where their JSON type does not.
 var fieldUnits = map[domain.FieldType]string{
-	domain.TypeOrg: " The code of an organisation.", domain.TypeOrgs: " Codes of organisations.", domain.TypeAccount: " The id of an account.",
-	domain.TypeMoney: " In fen, a hundredth of a yuan.", domain.TypeTime: " Unix milliseconds.", domain.TypePoint: " In millionths of a degree.",
+	domain.TypeOrg:     " The code of an organisation.",
+	domain.TypeOrgs:    " Codes of organisations.",
+	domain.TypeAccount: " The id of an account.",
+	domain.TypeMoney:   " In fen, a hundredth of a yuan.",
+	domain.TypeTime:    " Unix milliseconds.",
+	domain.TypePoint:   " In millionths of a degree.",
 }
 
 func (w fieldWriter) field(f domain.Field, about string) object {

@@ -341,7 +341,7 @@ func (w *Window) open(p *page, r *http.Request) (*sent, error) {
 		return nil, &fault{"这个网络今天提交得太多，请过一小时再试，或直接打电话", "Too much was sent from this network. Try again in an hour, or telephone."}
 	}
 	if err := w.space.Take(maxBody); err != nil {
-		w.log.Error("the disk of the window is nearly full", "err", err)
+		w.log.Error("the disk of the portal is nearly full", "err", err)
 		return nil, &fault{"网站暂时收不下新的内容，请直接打电话", "This site can take nothing new for now. Please telephone."}
 	}
 	parts, err := r.MultipartReader()

@@ -65,6 +65,8 @@ const english = [
   ['终止响应', 'End', 'End the response'],
   ['激化风险报公安', 'Report the risk to the police', 'Report a risk of violence'],
   ['已报公安', 'Reported to the police', 'Risk of violence reported'],
+  ['群众窗口', 'Public window', 'Portal'],
+  ['企业在群众窗口先自查', 'Enterprises check themselves at the window', 'Enterprises check themselves on the portal'],
 ]
 
 export const rewordedEnglish = (title: Title): string => lookUp(english, title) ?? title.en
