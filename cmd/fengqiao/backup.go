@@ -235,8 +235,11 @@ func askSecret(c *cobra.Command) (string, error) {
 	}
 	fmt.Fprint(c.ErrOrStderr(), pick("密钥封存单上的密钥：", "key of the emergency sheet: "))
 	line, err := bufio.NewReader(c.InOrStdin()).ReadString('\n')
+	if err != nil && !errors.Is(err, io.EOF) {
+		return "", err
+	}
 	if strings.TrimSpace(line) == "" {
-		return "", errors.Join(errorf("没有输入密钥", "no key was given"), err)
+		return "", errorf("没有输入密钥", "no key was given")
 	}
 	return line, nil
 }

@@ -89,7 +89,7 @@ func (s speech) page(root *cobra.Command) string {
 	out.WriteString(strings.ReplaceAll(s.intro, "'", "`"))
 	firstWith := map[string]string{} // the command under which a list of flags stands
 	describe := func(c *cobra.Command) {
-		if !c.Runnable() {
+		if !c.Runnable() || c.Annotations[onlyGroups] != "" {
 			return
 		}
 		fmt.Fprintf(out, "\n### %s\n\n%s\n", strings.TrimSuffix(strings.TrimPrefix(c.UseLine(), "fengqiao "), " [flags]"), c.Short)
@@ -152,7 +152,7 @@ func TestManualNamesCommandsThatThereAre(t *testing.T) {
 			if err == nil {
 				err = c.ParseFlags(args)
 			}
-			if err == nil && !c.Runnable() && len(c.Flags().Args()) > 0 {
+			if err == nil && (!c.Runnable() || c.Annotations[onlyGroups] != "") && len(c.Flags().Args()) > 0 {
 				err = errors.New("no such command")
 			}
 			if err != nil {

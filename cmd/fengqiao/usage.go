@@ -20,6 +20,9 @@ var chineseFlags = strings.NewReplacer("[flags]", "[选项]", "[command]", "[命
 
 func init() { cobra.AddTemplateFunc("chinese", chineseFlags.Replace) }
 
+// onlyGroups is the annotation of a command that has subcommands and no work of its own.
+const onlyGroups = "only_groups"
+
 // localize leaves the help of all commands in one language, and has their errors say what is wrong with a command line.
 func localize(root *cobra.Command, lang string) {
 	root.InitDefaultHelpCmd()
@@ -47,6 +50,7 @@ func localize(root *cobra.Command, lang string) {
 		c.Flags().VisitAll(func(f *pflag.Flag) { f.Usage = half(f.Usage, lang) })
 		if c.HasParent() && !c.Runnable() { // Cobra would answer a misspelt subcommand with the help, and exit with 0.
 			c.Args, c.RunE = cobra.NoArgs, func(c *cobra.Command, _ []string) error { return c.Help() }
+			c.Annotations = map[string]string{onlyGroups: "true"}
 		}
 		if c.Args != nil {
 			c.Args = naming(c.Args)

@@ -290,7 +290,7 @@ func (t tools) resetPassword(c *call) (any, error) {
 	}
 	id, ok := t.o.Box.System.People.AccountByName(in.Name)
 	if !ok {
-		return nil, errs.ErrNotFound
+		return nil, noSuchAccount(in.Name)
 	}
 	return t.o.Box.System.People.ResetPassword(c.ctx, t.o.Box.Matters.Technician(), id)
 }
@@ -302,7 +302,7 @@ func (t tools) resetSecondFactor(c *call) (any, error) {
 	}
 	id, ok := t.o.Box.System.People.AccountByName(in.Name)
 	if !ok {
-		return nil, errs.ErrNotFound
+		return nil, noSuchAccount(in.Name)
 	}
 	return struct{}{}, t.o.Box.System.People.ResetSecondFactor(c.ctx, t.o.Box.Matters.Technician(), id)
 }
@@ -314,9 +314,13 @@ func (t tools) unlock(c *call) (any, error) {
 	}
 	id, ok := t.o.Box.System.People.AccountByName(in.Name)
 	if !ok {
-		return nil, errs.ErrNotFound
+		return nil, noSuchAccount(in.Name)
 	}
 	return struct{}{}, t.o.Box.System.People.Unlock(t.o.Box.Matters.Technician(), id)
+}
+
+func noSuchAccount(name string) error {
+	return &Problem{Text: domain.Text{ZH: "没有账号 " + name, EN: "there is no account " + name}}
 }
 
 func (t tools) setupCode(*call) (any, error) {

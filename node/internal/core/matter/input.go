@@ -210,18 +210,20 @@ func (rd *Reader) wellFormed(path string, f *domain.Field, s string) (string, bo
 
 // open reads a value that is stored in the open.
 func (rd *Reader) open(path string, f *domain.Field, v any) (any, bool) {
+	s, isText := v.(string)
+	written := []domain.FieldType{domain.TypeLabel, domain.TypeCode, domain.TypeOrg, domain.TypeAccount, domain.TypeDate}
+	if !isText && slices.Contains(written, f.Type) {
+		if v != nil { // A step's input that is null was left out.
+			rd.wrong.Add(path, "not_text", f.Title.ZH+"应是文字", f.Title.EN+" must be text.")
+		}
+		return nil, false
+	}
 	switch f.Type {
 	case domain.TypeLabel:
-		s, ok := v.(string)
-		if !ok {
-			rd.wrong.Add(path, "not_text", f.Title.ZH+"应是文字", f.Title.EN+" must be text.")
-			return nil, false
-		}
 		return rd.clean(path, f.Title, s, f.Max)
 	case domain.TypeCode, domain.TypeOrg, domain.TypeAccount:
-		s, ok := v.(string)
 		s = strings.TrimSpace(s)
-		return s, ok && rd.code(path, f, s)
+		return s, rd.code(path, f, s)
 	case domain.TypeCodes, domain.TypeOrgs, domain.TypeLabels:
 		return rd.list(path, f, v)
 	case domain.TypeInt, domain.TypeMoney:
@@ -233,8 +235,7 @@ func (rd *Reader) open(path string, f *domain.Field, v any) (any, bool) {
 		}
 		return on, ok
 	case domain.TypeDate:
-		s, ok := v.(string)
-		return s, ok && rd.date(path, f, s)
+		return s, rd.date(path, f, s)
 	case domain.TypeTime:
 		return rd.time(path, f, v)
 	}
@@ -374,7 +375,11 @@ func (rd *Reader) point(path string, v any) {
 	m, ok := v.(map[string]any)
 	lng, okLng := integer(m["lng"])
 	lat, okLat := integer(m["lat"])
-	if !ok || !okLng || !okLat || lng < 73_000_000 || lng > 136_000_000 || lat < 3_000_000 || lat > 54_000_000 {
+	if !ok || !okLng || !okLat {
+		rd.wrong.Add(path, "bad_point", "位置应为整数 lng 和 lat，单位是百万分之一度", "A position has whole numbers lng and lat, in millionths of a degree.")
+		return
+	}
+	if lng < 73_000_000 || lng > 136_000_000 || lat < 3_000_000 || lat > 54_000_000 {
 		rd.wrong.Add(path, "bad_point", "位置不在中国境内，请在地图上重新选择", "The place is not in China. Pick it on the map again.")
 		return
 	}

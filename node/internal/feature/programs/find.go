@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"github.com/fengqiao/fengqiao/node/api"
+	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/lib/errs"
 	"github.com/fengqiao/fengqiao/node/internal/model/integration"
 	"github.com/fengqiao/fengqiao/search/fold"
@@ -17,7 +18,7 @@ type MatterSearch struct {
 	Kind    string `json:"kind,omitempty" maxLength:"64"`
 	State   string `json:"state,omitempty" maxLength:"64"`
 	Village string `json:"village,omitempty" maxLength:"32" description:"The code of a village."`
-	Year    string `json:"year,omitempty" maxLength:"4"`
+	Year    string `json:"year,omitempty" pattern:"^[0-9]{4}$"`
 	Limit   int    `json:"limit,omitempty" minimum:"1" maximum:"200" description:"50 if it is left out."`
 }
 
@@ -33,11 +34,10 @@ const mostCandidates = 1000
 // find asks the index, which knows all texts, and then keeps only the matters whose released texts have the words.
 // Otherwise a search for a name or a telephone would tell which matters are that person's.
 func (b *Programs) find(c integration.Call, in MatterSearch) (out MattersFound, err error) {
-	words := strings.Fields(in.Q)
-	if len(words) == 0 {
-		return out, errs.Wrong("q", "required", "请填写要找的词", "Give the words to look for.")
+	rd, words := b.readerFor(c), strings.Fields(in.Q)
+	if err := rd.checkSearch(in); err != nil {
+		return out, err
 	}
-	rd := b.readerFor(c)
 	search, err := b.app.Search.Words(rd.viewer.Caller, in.Q)
 	if err != nil {
 		return out, err
@@ -67,6 +67,25 @@ func (b *Programs) find(c integration.Call, in MatterSearch) (out MattersFound, 
 	}
 	out.More = more || search.Incomplete()
 	return out, rd.handOut(out.Items...)
+}
+
+// checkSearch refuses a filter that could never match, so that a mistake does not look like an empty result.
+func (rd reader) checkSearch(in MatterSearch) error {
+	hasState := func(kind string) bool {
+		def, _, known := rd.viewer.Policy.Kind(kind)
+		return known && slices.ContainsFunc(def.States, func(s domain.State) bool { return s.ID == in.State })
+	}
+	switch {
+	case strings.TrimSpace(in.Q) == "":
+		return errs.Wrong("q", "required", "请填写要找的词", "Give the words to look for.")
+	case in.Kind != "" && !slices.Contains(rd.System.Kinds, in.Kind):
+		return errs.Wrong("kind", "unknown_code", "这把密钥不能查询这种事项", "This key was not given this kind of matter.")
+	case in.State != "" && !slices.ContainsFunc(rd.System.Kinds, hasState):
+		return errs.Wrong("state", "unknown_code", "没有这个状态", "There is no such state.")
+	case in.Village != "" && rd.viewer.Policy.ByCode[in.Village] == nil:
+		return errs.Wrong("village", "unknown_code", "请填写村（社区）的代码", "Give the code of a village.")
+	}
+	return nil
 }
 
 func (m *Matter) has(words []string) bool {

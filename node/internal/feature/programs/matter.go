@@ -9,7 +9,6 @@ import (
 	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/core/facts"
-	"github.com/fengqiao/fengqiao/node/internal/core/lookup"
 	"github.com/fengqiao/fengqiao/node/internal/core/policy"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
 	"github.com/fengqiao/fengqiao/node/internal/core/released"
@@ -17,6 +16,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/core/view"
 	"github.com/fengqiao/fengqiao/node/internal/lib/errs"
 	"github.com/fengqiao/fengqiao/node/internal/model/integration"
+	"github.com/fengqiao/fengqiao/node/internal/model/outward"
 )
 
 // Matter is a matter as a key may read it.
@@ -26,16 +26,16 @@ type Matter struct {
 	Kind        string `json:"kind" description:"Such as event, mediation or petition."`
 	State       string `json:"state" description:"One of the x-states of the kind's fields, such as EventFields."`
 	StateTitle  string `json:"state_title"`
-	Done        bool   `json:"done" description:"The work is over, although the result may still be checked and sent back."`
+	Done        bool   `json:"done" description:"The work is over, here or in the matter that continues it. Staff can still reopen it."`
 	Unit        string `json:"unit" description:"The name of the office that works on it."`
 	CreatedAt   int64  `json:"created_at" description:"Unix milliseconds."`
 	ChangedAt   int64  `json:"changed_at" description:"Unix milliseconds."`
 	ContinuedIn string `json:"continued_in,omitempty" description:"The id of the matter into which it was merged or converted."`
 	Erased      bool   `json:"erased,omitempty" description:"Its personal data was erased. Delete your copy."`
 
-	Title          string `json:"title,omitempty" description:"Missing until staff accept the matter, unless this key wrote it."`
+	Title          string `json:"title,omitempty" description:"Missing until it is released; the manual's API guide says when."`
 	Content        string `json:"content,omitempty" description:"What happened, without names and numbers. Released with the title."`
-	Result         string `json:"result,omitempty" description:"Missing until the result has been checked."`
+	Result         string `json:"result,omitempty" description:"The answer for outsiders, or the checked result if none follows it."`
 	ExternalNumber string `json:"external_number,omitempty" description:"Its number in another system. Released with the title."`
 
 	Fields map[string]any `json:"fields" description:"Codes, counts and masked names and telephones, by the keys of its kind's fields."`
@@ -51,7 +51,8 @@ var codedFields = []string{"type", "topic", "line", "dispute_type", "urgency", "
 type reader struct {
 	*Programs
 	integration.Call
-	viewer *view.Viewer
+	viewer  *view.Viewer
+	outward outward.Reader
 }
 
 // readerFor returns a reader whose viewer is audited under the key's account. Its role only tells the search index which
@@ -59,7 +60,7 @@ type reader struct {
 func (b *Programs) readerFor(c integration.Call) reader {
 	grants := []domain.Grant{{Role: domain.RoleLeader, Organisation: c.System.Tenant}}
 	caller := policy.Caller{Subject: domain.Subject{User: c.System.ID, Grants: grants}, Lang: c.Caller.Lang}
-	return reader{Programs: b, Call: c, viewer: b.app.Views.For(caller)}
+	return reader{Programs: b, Call: c, viewer: b.app.Views.For(caller), outward: outward.NewReader(b.app, b.integrations.OtherSystems)}
 }
 
 // readable loads a matter if the key may know of it, and otherwise returns nil.
@@ -85,8 +86,12 @@ func (rd reader) read(id envelope.RecordID) (*Matter, error) {
 		return nil, err
 	}
 	m := &Matter{ID: r.ID.String(), Number: r.Number, Kind: def.ID, State: r.State, StateTitle: rd.viewer.StateTitle(def, r.State),
-		Done: integration.Over(def, r.State), CreatedAt: r.CreatedAt, ChangedAt: r.ChangedAt, Erased: r.Erased, Fields: map[string]any{},
-		record: r}
+		CreatedAt: r.CreatedAt, ChangedAt: r.ChangedAt, Erased: r.Erased, Fields: map[string]any{}, record: r}
+	told, err := rd.outward.Read(def, r)
+	if err != nil {
+		return nil, err
+	}
+	m.Done = told.Done()
 	if m.Unit, err = rd.viewer.UnitName(def, r); err != nil {
 		return nil, err
 	}
@@ -106,41 +111,69 @@ func (rd reader) read(id envelope.RecordID) (*Matter, error) {
 			m.Fields[key] = value
 		}
 	}
-	return m, rd.addTexts(m, def, r)
+	return m, rd.addTexts(m, def, r, told)
 }
 
-// addTexts adds the texts that are released, and what the key itself wrote while nobody has changed that.
-func (rd reader) addTexts(m *Matter, def *domain.Definition, r *domain.Record) error {
+// addTexts adds what is released of a matter's words and people.
+func (rd reader) addTexts(m *Matter, def *domain.Definition, r *domain.Record, told outward.Told) error {
 	author, err := rd.authorOf(r)
 	own, accepted := author != nil && author.ID == rd.System.ID, released.Accepted(def, r)
-	if err != nil || !own && !accepted {
+	if err != nil {
 		return err
-	}
-	isReleased := func(paths ...string) bool {
-		return accepted || !slices.ContainsFunc(r.Steps[1:], func(e domain.Entry) bool {
-			return slices.ContainsFunc(paths, func(path string) bool { return slices.Contains(e.Changed, path) })
-		})
 	}
 	texts := map[string]integration.Text{}
 	if err := rd.integrations.AddTexts(texts, def, r, true); err != nil {
 		return err
 	}
-	if isReleased(domain.FieldTitle, "content", "facts", integration.FieldNumber) {
+	// Before staff accept a matter, its author reads what nobody has changed. What an outsider wrote is for no other key.
+	outsider := records.HasOutsideReporter(r) || def.ID != records.KindEvent && r.Steps[0].Step == integration.StepTakeIn
+	readsAsEntered := own && !isChanged(def, r) || accepted && (own || !outsider)
+	if readsAsEntered {
 		m.Title, m.Content, m.ExternalNumber = texts["title"].String(), texts["content"].String(), texts["outer_number"].String()
+	} else if wording, err := rd.app.Records.WordingOf(r); err != nil {
+		return err
+	} else if wording.Note != nil {
+		m.Title, m.Content = wording.Text.FirstLine().Cut(longestTitle).String(), wording.Text.String()
 	}
-	if result, stands := records.ResultOf(def, r); stands && result.Checked {
-		m.Result = texts["result"].String()
+	if m.Result, err = rd.resultOf(def, r, told, texts["result"]); err != nil {
+		return err
 	}
-	if err := view.MaskPeople(rd.viewer, []*domain.Record{r}, &m.Title, &m.Content, &m.Result); err != nil {
+	if err := view.MaskPeople(rd.viewer, []*domain.Record{r}, &m.Title, &m.Content, &m.Result); err != nil || !readsAsEntered {
 		return err
 	}
 	people, err := rd.maskedPeople(def, r)
 	for path, masked := range people {
-		if isReleased(path) && (own || !records.HasOutsideReporter(r) || !lookup.IdentifiesReporter(def, r, path)) {
-			m.Fields[path] = masked.String()
-		}
+		m.Fields[path] = masked.String()
 	}
 	return err
+}
+
+const longestTitle = 60 // characters
+
+// isChanged reports whether a step has changed any text of a matter since it was entered.
+func isChanged(def *domain.Definition, r *domain.Record) bool {
+	isText := func(path string) bool {
+		field, known := def.FieldAt(path)
+		return known && field.Sealed()
+	}
+	return slices.ContainsFunc(r.Steps[1:], func(e domain.Entry) bool { return slices.ContainsFunc(e.Changed, isText) })
+}
+
+// resultOf returns the answer that staff wrote for outsiders. Only a matter that no outsider follows has none, and gives its
+// checked result instead.
+func (rd reader) resultOf(def *domain.Definition, r *domain.Record, told outward.Told, internal integration.Text) (string, error) {
+	if final := told.Final; final != nil {
+		if kind, _ := rd.viewer.Policy.Definition(final.Of.Definition); released.Withheld(kind, final.Of) {
+			return "", nil
+		}
+		answer, err := outward.Release[released.System](rd.outward, final)
+		return domain.MaskText(answer.String()), err
+	}
+	followed := r.Open["followed"] == true || records.HasOutsideReporter(r)
+	if result, stands := records.ResultOf(def, r); stands && result.Checked && !followed && records.AnswerOf(result.Step).State == "" {
+		return internal.String(), nil
+	}
+	return "", nil
 }
 
 // maskedPeople returns the masked names and telephones of a matter's people, by their paths.
@@ -173,7 +206,7 @@ func (rd reader) handOut(matters ...Matter) error {
 		if err := rd.viewer.NoteRead(m.record); err != nil {
 			return err
 		}
-		if m.Title != "" {
+		if m.Title != "" || m.Result != "" {
 			withTexts = append(withTexts, facts.Entry{Key: readerKey(m.record.ID, rd.System), Value: true})
 		}
 	}

@@ -176,11 +176,11 @@ func TestTextsAreReleasedStepByStep(t *testing.T) {
 	}
 	r = b.Take("duty", r, "accept", matter.Input{})
 	r = b.Take("duty", r, "resolve", matter.Input{Fields: values{"result": "已为张建国疏通"}})
-	if m := p.get(r); m.Title != "当事人家门口积水" || m.Result != "" || !m.Done || m.Fields["people/0/phone"] != "138****1234" {
+	if m := p.get(r); m.Title != "当事人家门口积水" || m.Result != "" || m.Fields["people/0/phone"] != "138****1234" {
 		t.Errorf("before the result is checked: %+v", m)
 	}
 	r = b.Take("duty", r, "verify", matter.Input{})
-	if m := p.get(r); m.Result != "已为当事人疏通" {
+	if m := p.get(r); m.Result != "已为当事人疏通" || !m.Done {
 		t.Errorf("after the check: %+v", m)
 	}
 	whole := string(call[json.RawMessage](p, "getMatter", "id="+r.ID.String(), nil))
@@ -200,9 +200,37 @@ func TestOnlyTheAuthorReadsItsWordsAndReporterBeforeStaffDo(t *testing.T) {
 	if own.Title != "路灯不亮" || own.Fields["reporter_phone"] != "138****1234" || foreign.Title != "" {
 		t.Errorf("its author reads %+v, and another key %+v", own, foreign)
 	}
-	b.Take("duty", r, "accept", matter.Input{})
-	if m := other.get(r); m.Title != "路灯不亮" || m.Fields["reporter_phone"] != nil {
+	edited := author.create("event", values{"title": "路灯不亮", "type": "01"})
+	b.Take("duty", edited, "amend", matter.Input{Fields: values{"title": "值班员的话"}, Inputs: values{"reason": "typo"}})
+	if m := author.get(edited); m.Title != "" {
+		t.Errorf("the author reads %q, which staff wrote and nobody has accepted", m.Title)
+	}
+	r = b.Take("duty", r, "accept", matter.Input{})
+	if m := other.get(r); m.Title != "" || m.Content != "" || m.Fields["reporter_phone"] != nil {
 		t.Errorf("after it is accepted, another key reads %+v", m)
+	}
+	b.Take("duty", r, "dispatch", matter.Input{Inputs: values{"to": fixture.Village}, Wording: "有路灯损坏"})
+	if m := other.get(r); m.Title != "有路灯损坏" || m.Content != "有路灯损坏" || author.get(r).Title != "路灯不亮" {
+		t.Errorf("after the desk has worded it, another key reads %+v", m)
+	}
+}
+
+func TestResultIsTheAnswerForOutsiders(t *testing.T) {
+	t.Parallel()
+	b := apptest.New(t)
+	author, other := issue(b, nil).approved(), issue(b, values{"name": "另一个"}).approved()
+	for _, answer := range []string{"已修好", ""} {
+		r := b.Take("duty", author.create("event", values{"title": "路灯不亮", "type": "01"}), "accept", matter.Input{})
+		r = b.Take("duty", r, "resolve", matter.Input{Fields: values{"result": "已修好。施工队偷工，已扣款"}, Answer: &answer})
+		r = b.Take("duty", r, "verify", matter.Input{})
+		if own, foreign := author.get(r), other.get(r); own.Result != answer || foreign.Result != answer || !own.Done {
+			t.Errorf("with the answer %q its author reads %+v, and another key %+v", answer, own, foreign)
+		}
+	}
+	dispute := b.NewDispute("排水纠纷")
+	going := other.get(dispute).Done
+	if b.FailDispute(dispute); going || !other.get(dispute).Done {
+		t.Errorf("a case is done while it goes on: %t; after it has failed: %+v", going, other.get(dispute))
 	}
 }
 
@@ -238,10 +266,10 @@ func TestMergedAndHandedOverMattersCanBeFollowed(t *testing.T) {
 	lamp := values{"title": "路灯不亮", "type": "01"}
 	first, second := p.create("event", lamp), p.create("event", lamp)
 	here.Take("duty", second, "merge_into", matter.Input{Inputs: values{"record": first.ID.String(), "reason": "same_matter"}})
-	if m := p.get(second); m.State != "merged" || m.ContinuedIn != first.ID.String() {
+	if m := p.get(second); m.State != "merged" || m.Done || m.ContinuedIn != first.ID.String() {
 		t.Errorf("the duplicate is %+v", m)
 	}
-	moved := p.create("event", lamp)
+	moved := here.MustCreate("duty", "event", "report", lamp)
 	county.HandOver(here, there, moved)
 	theirs.cannotRead(first)
 	if m := p.get(moved); m.State != "accepted" || m.Number == "" || m.Title != "" || len(m.Fields) > 0 {
@@ -287,12 +315,17 @@ func TestEachKindIsCreatedAndWrongValuesAreNamed(t *testing.T) {
 	for want, fields := range map[string]values{
 		"title: required":         {"type": "01"},
 		"people/0/name: required": {"title": "路灯", "type": "01", "people/0/phone": "13800001234"},
+		"urgency: not_text":       {"title": "路灯", "type": "01", "urgency": 1},
+		"occurred_at: bad_time":   {"title": "路灯", "type": "01", "occurred_at": int64(1772000000)},
 		"type: unknown_code":      {"title": "路灯", "type": "77"},
 		"titel: unknown_field":    {"title": "路灯", "type": "01", "titel": "路灯"},
 		"assigned: not_by_key":    {"title": "路灯", "type": "01", "assigned": []string{b.UserID("duty")}},
 		"result: not_by_key":      {"title": "路灯", "type": "01", "result": "已修好"},
 	} {
 		b.ExpectRefusal(want, "", "createMatter", "credential="+p.Key, values{"kind": "event", "fields": fields})
+	}
+	for member, value := range map[string]string{"kind": "events", "state": "open", "village": "枫源村"} {
+		b.ExpectRefusal(member+": unknown_code", "", "findMatters", "credential="+p.Key, values{"q": "路灯", member: value})
 	}
 	if n := b.RaisedAlarms("input_refused"); n != 1 {
 		t.Errorf("%d alarms tell of the refused matters, want 1", n)
@@ -356,6 +389,10 @@ func TestAuditNamesTheProgram(t *testing.T) {
 	}
 	if !slices.Equal(got, want) {
 		t.Errorf("the audit has %q, want %q", got, want)
+	}
+	connected := apptest.Call[api.AuditPage](b, "auditor", "listAudit", "action=system_connect", nil).Items[0].Sentence
+	if connected != "接入外部系统：网格小程序" {
+		t.Errorf("the audit says %q of the new key", connected)
 	}
 	if people := apptest.Call[json.RawMessage](b, "auditor", "listAuditPeople", "", nil); !strings.Contains(string(people), "网格小程序") {
 		t.Errorf("the auditor cannot choose the program: %s", people)

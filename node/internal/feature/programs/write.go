@@ -13,6 +13,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/core/audit"
 	"github.com/fengqiao/fengqiao/node/internal/core/intake"
 	"github.com/fengqiao/fengqiao/node/internal/core/matter"
+	"github.com/fengqiao/fengqiao/node/internal/core/policy"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
 	"github.com/fengqiao/fengqiao/node/internal/core/route"
 	"github.com/fengqiao/fengqiao/node/internal/lib/danger"
@@ -82,35 +83,51 @@ func (b *Programs) reportOf(c integration.Call, in NewMatter) (report intake.Rep
 	}
 	report = intake.Report{ID: requestID(c), Kind: in.Kind, Step: integration.StepTakeIn, Fields: route.Fields(in.Fields),
 		Confidential: in.Confidential}
-	var wrong errs.InputError
-	for _, key := range requiredPaths(def, report.Fields) {
-		if field, _ := def.FieldAt(key); report.Fields[key] == nil || report.Fields[key] == "" {
-			wrong.Add(key, "required", "请填写"+field.Title.ZH, field.Title.EN+" is required.")
-		}
-	}
-	for _, path := range slices.Sorted(maps.Keys(report.Fields)) {
-		field, known := def.FieldAt(path)
-		if code := records.Text(report.Fields[path]); known && !intake.ProgramMaySet(path) {
-			wrong.Add(path, "not_by_key", field.Title.ZH+"由工作人员填写", field.Title.EN+" is for staff to fill in.")
-		} else if known && field.Type == domain.TypeOrg && p.ByCode[code] != nil && p.TenantOf(code) != tenant {
-			wrong.Add(path, "other_township", field.Title.ZH+"不属于本乡镇", field.Title.EN+" belongs to another township.")
-		}
-	}
-	if err := wrong.OrNil(); err != nil {
+	if err := checkFields(p, def, tenant, report.Fields); err != nil {
 		return report, err
 	}
+	report.Fields["followed"] = true // Staff then word its answer for an outsider.
 	if in.Kind == records.KindMediation {
 		committee := cmp.Or(records.Text(report.Fields[domain.FieldCommittee]), p.CommitteeFor(tenant, ""))
 		report.Fields[domain.FieldCommittee], report.Open = committee, map[string]any{domain.InTo: p.Receiver(tenant, committee)}
 	}
 	box := b.app.Commands.SystemCaller(tenant)
-	if _, err := b.app.Commands.DraftCreate(box, report.ID, in.Kind, report.Step, matter.Input{Fields: report.Fields}); err != nil {
+	draft, err := b.app.Commands.DraftCreate(box, report.ID, in.Kind, report.Step, matter.Input{Fields: report.Fields})
+	if err != nil {
 		return report, err
+	}
+	if at, given := draft.Values.Open["occurred_at"].(int64); given && at < earliestMillis {
+		return report, errs.Wrong("occurred_at", "bad_time", "时间应为 Unix 毫秒数，不是秒数", "A time is in Unix milliseconds, not seconds.")
 	}
 	if in.Kind == records.KindMediation {
 		return b.divertToDesk(def, tenant, report)
 	}
 	return report, nil
+}
+
+// earliestMillis is in 1973. A smaller time was given in seconds.
+const earliestMillis = 100_000_000_000
+
+// checkFields checks what the write pipeline would let the box itself write, or would refuse without naming the field.
+func checkFields(p *policy.Policy, def *domain.Definition, tenant string, fields map[string]any) error {
+	var wrong errs.InputError
+	for _, path := range requiredPaths(def, fields) {
+		if field, _ := def.FieldAt(path); fields[path] == nil || fields[path] == "" {
+			wrong.Add(path, "required", "请填写"+field.Title.ZH, field.Title.EN+" is required.")
+		}
+	}
+	for _, path := range slices.Sorted(maps.Keys(fields)) {
+		field, known := def.FieldAt(path)
+		code := records.Text(fields[path])
+		switch {
+		case !known: // The pipeline names it.
+		case !intake.ProgramMaySet(path):
+			wrong.Add(path, "not_by_key", field.Title.ZH+"由工作人员填写", field.Title.EN+" is for staff to fill in.")
+		case field.Type == domain.TypeOrg && p.ByCode[code] != nil && p.TenantOf(code) != tenant:
+			wrong.Add(path, "other_township", field.Title.ZH+"不属于本乡镇", field.Title.EN+" belongs to another township.")
+		}
+	}
+	return wrong.OrNil()
 }
 
 // requiredPaths lists what a new matter needs, and what each item of its groups needs, such as a person's name.
@@ -134,7 +151,7 @@ func (b *Programs) divertToDesk(def *domain.Definition, tenant string, dispute i
 	for _, path := range slices.Sorted(maps.Keys(dispute.Fields)) {
 		field, _ := def.FieldAt(path)
 		switch text := b.app.Views.For(b.app.Commands.OwnCaller()).FieldText(def, path, dispute.Fields[path]); {
-		case text == "":
+		case text == "" || path == "followed":
 		case field.Sensitivity == domain.SenseIdentity || strings.Contains(path, "/"):
 			event.Private = append(event.Private, field.Title.ZH+"："+text)
 		default:
@@ -146,7 +163,7 @@ func (b *Programs) divertToDesk(def *domain.Definition, tenant string, dispute i
 		return dispute, err
 	}
 	event.Private = []string{strings.Join(event.Private, "\n")}
-	event.Fields = map[string]any{"type": "02", "scale": "01", "content": content}
+	event.Fields = map[string]any{"type": "02", "scale": "01", "content": content, "followed": true}
 	for _, path := range []string{domain.FieldTitle, domain.FieldVillage, "point"} {
 		if value := dispute.Fields[path]; value != nil {
 			event.Fields[path] = value

@@ -147,8 +147,10 @@ func TestDocumentDescribesEveryWrite(t *testing.T) {
 			}
 			write := method != "get"
 			ofPeople := write && op.Permission != "key" // a system's repetition is known by its content
-			if write != (op.Repeat != "") || ofPeople != has("Idempotency-Key") || ofPeople && op.Permission != "none" != has("X-CSRF-Token") ||
-				write && !ofPeople != (op.Repeat == "content") {
+			signsIn := op.Permission == "none" && strings.HasPrefix(path, "/session")
+			named := ofPeople && !signsIn || op.Repeat == "operation"
+			if write != (op.Repeat != "") || named != has("Idempotency-Key") || ofPeople && op.Permission != "none" != has("X-CSRF-Token") ||
+				(write && !ofPeople && !strings.HasPrefix(path, "/matters")) != (op.Repeat == "content") {
 				t.Errorf("%s %s: repeat %q, parameters %+v", method, path, op.Repeat, op.Parameters)
 			}
 			if op.Permission == "" || op.Responses["default"] == nil {

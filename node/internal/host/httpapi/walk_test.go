@@ -395,7 +395,7 @@ func TestLockedSession(t *testing.T) {
 }
 
 func byKey(route string) bool {
-	return strings.Contains(route, " /door/") || strings.Contains(route, " /open311/")
+	return strings.Contains(route, " /door/") || strings.Contains(route, " /open311/") || strings.Contains(route, " /matters")
 }
 
 // walkByKey: no person's session opens the door for machines.

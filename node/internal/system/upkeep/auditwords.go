@@ -14,6 +14,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
 	"github.com/fengqiao/fengqiao/node/internal/core/view"
 	"github.com/fengqiao/fengqiao/node/internal/lib/errs"
+	"github.com/fengqiao/fengqiao/node/internal/model/integration"
 )
 
 // An entry of the audit is told in a sentence that names matters by number, and fields by title. It never has their content.
@@ -216,6 +217,9 @@ func auditObject(v *view.Viewer, object string) (string, *domain.Definition, err
 	def, _ := v.Policy.Definition(r.Definition)
 	if r.Definition.ID == records.KindAccount {
 		return v.Box.Lookup.StaffName(id) + v.Say("（"+r.Text("username")+"）", " ("+r.Text("username")+")"), def, nil
+	}
+	if r.Definition.ID == integration.KindSystem {
+		return r.Text("name"), def, nil
 	}
 	name, err := v.ObjectName(object)
 	return kindAndName(v, v.KindTitle(r.Definition.ID), name), def, err
