@@ -9539,7 +9539,7 @@ export interface components {
             continued_in?: string;
             /** @description Unix milliseconds. */
             created_at: number;
-            /** @description The work is over, although the result may still be checked and sent back. */
+            /** @description The work is over, here or in the matter that continues it. Staff can still reopen it. */
             done: boolean;
             /** @description Its personal data was erased. Delete your copy. */
             erased?: boolean;
@@ -9554,12 +9554,12 @@ export interface components {
             kind: string;
             /** @description The number that staff use. A mediation case or petition may get it only later. */
             number: string;
-            /** @description Missing until the result has been checked. */
+            /** @description The answer for outsiders, or the checked result if none follows it. */
             result?: string;
             /** @description One of the x-states of the kind's fields, such as EventFields. */
             state: string;
             state_title: string;
-            /** @description Missing until staff accept the matter, unless this key wrote it. */
+            /** @description Missing until it is released; the manual's API guide says when. */
             title?: string;
             /** @description The name of the office that works on it. */
             unit: string;
