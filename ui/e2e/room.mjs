@@ -16,7 +16,7 @@ export async function roomTests({ url, password, context, test }) {
     await desk.fill('input[autocomplete=username]', 'sysadmin')
     await desk.fill('input[type=password]', password)
     await desk.keyboard.press('Enter')
-    await desk.locator('.name input').fill('值班室')
+    await desk.locator('input.name').fill('值班室')
     await desk.getByLabel('大屏上的六位数字').fill('12')
     await desk.keyboard.press('Enter')
     await desk.getByText('没有屏幕在显示这六位数字').first().waitFor()

@@ -36,7 +36,7 @@ func In(err error, lang string) string {
 		return text
 	}
 	var causes []error
-	switch e := err.(type) { // Each error of the tree is visited in turn.
+	switch e := any(err).(type) { // Unlike errors.As, this looks at one error of the tree at a time.
 	case interface{ In(lang string) string }:
 		return e.In(lang)
 	case syscall.Errno:
