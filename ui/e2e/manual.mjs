@@ -11,7 +11,7 @@ export default async function ({ url, context, signIn, test }) {
     assert((await response.text()).includes(`${title}</h1>`), `the help link does not lead to ${title}`)
   }
 
-  await test('handover, emergency and report lead to their own pages of the manual', async () => {
+  await test('handover, emergency and report lead to their pages of the manual', async () => {
     await helpOfPage('值班的一天')
     await p.locator('.duty').waitFor()
     await picture(p, 'handover')
@@ -21,7 +21,7 @@ export default async function ({ url, context, signIn, test }) {
     await picture(p, 'emergency')
     await p.goto(`${url}/app/reports`)
     await p.getByText('已自动生成').waitFor()
-    await helpOfPage('写月报和年报')
+    await helpOfPage('简报、报告和指标')
     await picture(p, 'report')
   })
 
@@ -40,6 +40,6 @@ export default async function ({ url, context, signIn, test }) {
     await p.locator('.hit mark').first().waitFor()
     await p.locator('.hit a').first().click()
     await p.getByRole('heading', { name: '值班的一天', exact: true }).waitFor()
-    await until('the picture is there', () => p.locator('main img').evaluate((img) => img.naturalWidth === 1366))
+    await until('the picture is there', () => p.locator('main img').first().evaluate((img) => img.naturalWidth === 1366))
   })
 }
