@@ -25,7 +25,9 @@ response-property-enum-value-added err
 const announced = `POST /systems/{id}/tickets/preview api path removed without deprecation
 POST /systems/{id}/tickets/sample api path removed without deprecation
 ` + "GET /lists/views added the optional property `items/items/query/filter/event_topic` to the response with the `200` status\n" +
-	"GET /lists/views added the new `topic` enum value to the `items/items/query/sort` response property for the response status `200`\n"
+	"GET /lists/views added the new `topic` enum value to the `items/items/query/sort` response property for the response status `200`\n" +
+	"GET /events the response's body `format` changed from `binary` to `none` for status `200`\n" +
+	"GET /wall/events the response's body `format` changed from `binary` to `none` for status `200`\n"
 
 // TestOpenAPIKeepsTheBaseline: whoever wrote a program for the baseline can use it with today's box.
 func TestOpenAPIKeepsTheBaseline(t *testing.T) {

@@ -55,8 +55,8 @@ type reader struct {
 	outward outward.Reader
 }
 
-// readerFor returns a reader whose viewer is audited under the key's account. Its role only tells the search index which
-// matters are candidates: what leaves is decided by readable and read.
+// readerFor returns a reader whose viewer is audited under the key's account. Its role is the upper bound: the key gets
+// no matter that a leader could not read, and readable and read narrow that down.
 func (b *Programs) readerFor(c integration.Call) reader {
 	grants := []domain.Grant{{Role: domain.RoleLeader, Organisation: c.System.Tenant}}
 	caller := policy.Caller{Subject: domain.Subject{User: c.System.ID, Grants: grants}, Lang: c.Caller.Lang}
@@ -71,6 +71,9 @@ func (rd reader) readable(id envelope.RecordID) (*domain.Record, *domain.Definit
 	}
 	def, known := rd.viewer.Policy.Definition(r.Definition)
 	if !known || domain.Restricted(def, r) || r.Custodian != rd.System.Tenant && rd.firstTenant(r) != rd.System.Tenant {
+		return nil, nil, nil
+	}
+	if r.Custodian == rd.System.Tenant && rd.viewer.See(def, r).Sight < domain.FullSight(def) { // A leader cannot give what they lack.
 		return nil, nil, nil
 	}
 	if counts, err := rd.app.Records.InEffect(r); err != nil || !counts {

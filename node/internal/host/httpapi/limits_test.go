@@ -120,12 +120,16 @@ func TestRepeatedUploadIsOneFile(t *testing.T) {
 
 // TestDocumentDescribesEveryWrite so that clients know what to send.
 func TestDocumentDescribesEveryWrite(t *testing.T) {
+	type parameter struct {
+		Name, In string
+		Required bool
+	}
 	w := theWorld(t)
 	var doc struct {
 		Paths map[string]map[string]struct {
 			Permission string `json:"x-permission"`
 			Repeat     string `json:"x-repeat"`
-			Parameters []struct{ Name, In string }
+			Parameters []parameter
 			Responses  map[string]any
 		}
 	}
@@ -140,10 +144,7 @@ func TestDocumentDescribesEveryWrite(t *testing.T) {
 	for path, methods := range doc.Paths {
 		for method, op := range methods {
 			has := func(name string) bool {
-				return slices.ContainsFunc(
-					op.Parameters,
-					func(p struct{ Name, In string }) bool { return p.Name == name && p.In == "header" },
-				)
+				return slices.Contains(op.Parameters, parameter{Name: name, In: "header", Required: true})
 			}
 			write := method != "get"
 			ofPeople := write && op.Permission != "key" // a system's repetition is known by its content

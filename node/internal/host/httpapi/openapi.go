@@ -111,11 +111,10 @@ func (d *documentBuilder) operation(r *route.Route, params []string) (map[string
 	if r.Writes() {
 		op["x-repeat"] = string(r.Repeat)
 	}
-	if r.NeedsIdempotencyKey() {
-		list = append(
-			list,
-			header("Idempotency-Key", map[string]any{"type": "string", "minLength": 8, "maxLength": 64, "pattern": "^[A-Za-z0-9_-]+$"}),
-		)
+	if r.NeedsIdempotencyKey() || r.Writes() && r.Permission == route.Public {
+		key := header("Idempotency-Key", map[string]any{"type": "string", "minLength": 8, "maxLength": 64, "pattern": "^[A-Za-z0-9_-]+$"})
+		key["required"] = r.NeedsIdempotencyKey()
+		list = append(list, key)
 		if r.Permission != route.Public && r.Permission != route.Key {
 			list = append(list, header("X-CSRF-Token", map[string]any{"type": "string"}))
 		}

@@ -48,7 +48,7 @@ const SourcePetition = "petition"
 // a name here stays.
 type SystemSettings struct {
 	Name  string   `json:"name" required:"true" minLength:"1" maxLength:"40"`
-	May   []string `json:"may" required:"true" maxItems:"9"`
+	May   []string `json:"may" required:"true" maxItems:"7"`
 	Until string   `json:"until" required:"true" maxLength:"10"`             // the last day of its key
 	Pace  int      `json:"pace" required:"true" minimum:"1" maximum:"12000"` // requests a minute
 	From  []string `json:"from,omitempty" maxItems:"20"`                     // addresses and networks; none: any
