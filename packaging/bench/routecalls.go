@@ -43,6 +43,7 @@ var postedReads = map[string][]string{
 	"/lists/counts":              {`{"filters":[{"topic":"disputes","open":"true"},{"clock":"overdue","open":"true"}]}`},
 	"/lists/export":              {`{"title":"清单","query":{"filter":{"open":"true"}}}`},
 	"/search":                    {`{"q":"路灯"}`},
+	"/matters/search":            {`{"q":"路灯"}`},
 	"/similar":                   {draftEvent},
 	"/registers/proposals/draft": {draftEvent},
 	"/audit/search":              {`{"action":"export"}`},
@@ -96,8 +97,9 @@ func explore(p *process, roles []string, seed jobSeed) (*explorer, error) {
 // connectSystem gives the role "system" a key with which another system may read, and has a leader agree.
 func (x *explorer) connectSystem() error {
 	var made struct{ ID, Key string }
-	err := x.ask("sysadmin", "/systems", map[string]any{"name": "测量用系统", "may": []string{"calendars", "datasets"}, "sets": x.samples["set"],
-		"pace": 6000, "until": time.Now().AddDate(0, 1, 0).Format(time.DateOnly)}, &made)
+	err := x.ask("sysadmin", "/systems", map[string]any{"name": "测量用系统", "may": []string{"calendars", "datasets", "read_matters"},
+		"sets": x.samples["set"], "kinds": x.samples["kind"], "pace": 6000,
+		"until": time.Now().AddDate(0, 1, 0).Format(time.DateOnly)}, &made)
 	var systems struct {
 		Items []struct{ ID, Version string }
 	}
