@@ -31,10 +31,14 @@ var posts = map[string]string{
 // leadUps are the steps that come before a new one. Those that the release knows are taken before the upgrade.
 var leadUps = map[string][]string{
 	"event.take_back":          {"accept", "dispatch"},
+	"event.replace_link":       {"accept", "dispatch"},
 	"errand.refuse_request":    {"carry", "ask_extension"},
 	"legal_aid.refuse_request": {"ask_extension"},
 	"petition.reinstate":       {"withdraw"},
 }
+
+// needPortal are the steps that a page offers only where a portal is connected. This county has none, so they are sent unoffered.
+var needPortal = []string{"event.replace_link"}
 
 // typedIn are values that a definition does not tell.
 var typedIn = map[string]map[string]any{
@@ -190,6 +194,9 @@ func (m *openMatter) take(id string) error {
 			continue
 		}
 		r, err := by.look(m.id)
+		if slices.Contains(needPortal, m.kind.ID+"."+id) {
+			r.Actions = append(r.Actions, api.Action{Step: id, Allowed: true})
+		}
 		at := slices.IndexFunc(r.Actions, func(a api.Action) bool { return a.Step == id })
 		switch {
 		case err != nil:
