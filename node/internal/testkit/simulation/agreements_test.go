@@ -95,6 +95,10 @@ func (w *world) watchPastMonths(f *form) (judge func()) {
 		if r := f.m.record(); records.Mistaken(r) || accuses(r.Open) {
 			return
 		}
+		undone := func(m *matter) bool { return m.record().Merged() || records.Mistaken(m.record()) }
+		if f.verb == "come_back" && slices.ContainsFunc(f.m.complaint(), undone) { // The conversion was a mistake.
+			return
+		}
 		for name, now := range read() {
 			if now != before[name] {
 				w.fail("7 a past month changes by "+f.verb, "%s was %d and is %d after %s", name, before[name], now, f.m.name)

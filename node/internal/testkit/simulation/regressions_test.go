@@ -31,6 +31,8 @@ const lateErasure = `a.mediator mediation.register m1; line cut A; a.mediator ca
 
 // regressions are histories that once broke a rule.
 var regressions = map[string]string{
+	"a conversion is taken back after its petition was overdue": `a.petition event.report m1; a.duty to_petition m1; time pass 1500h
+		a.duty come_back m1`,
 	"a notice that the county cannot read is marked as an emergency": `hotline ticket m2; a.duty announce m2
 		a.leader amend m2.notice urgency=emergency`,
 	"a unit escalates the event of a warning that has ended": `weather warn province; weather warn county; a.duty accept province
@@ -714,5 +716,23 @@ func TestACaseThatWasErasedLateCanBeWorkedOnAndErasedAgain(t *testing.T) {
 	})
 	if len(o.failures) > 0 {
 		t.Error(o.failures)
+	}
+}
+
+func TestAnIssuedTypicalCaseIsForTheWall(t *testing.T) {
+	t.Parallel()
+	o := run(t, "issued", routeSet{"getWall"}, func(w *world) {
+		w.playAll(t, `a.mediator mediation.register m1 assigned=a.mediator; a.mediator accept m1 violence_check=none
+			a.justice draft_agreement m1; a.justice agree_written m1; a.mediator retell m1; a.leader issue m1.typical_case`)
+		admin := w.box("A").person(domain.RoleSystemAdmin)
+		var wall api.WallSnapshot
+		admin.must("GET", "/wall/snapshot", nil, &wall) // A job prepares what a wall has asked for.
+		w.playAll(t, "time pass 1m")
+		if admin.must("GET", "/wall/snapshot", nil, &wall); wall.Outlook == nil || wall.Outlook.Example == nil {
+			t.Errorf("the wall shows no typical case: %+v", wall.Outlook)
+		}
+	})
+	for _, f := range o.failures {
+		t.Errorf("rule %s: %s", f.name, f.detail)
 	}
 }

@@ -292,7 +292,7 @@ func (w *world) wordsKeepTheirReaders(s sighting, p protection) {
 	if p.late {
 		where += " after a late restriction"
 	}
-	if who := p.excludes(s.by, s.marker); who != "" && (p.accusation || !w.isOwnLostNote(s)) {
+	if who := p.excludes(s.by, s.marker); who != "" && (p.accusation || !w.isOwnLostNote(s)) && !w.isIssuedForWall(s, p) {
 		w.fail("2 "+who+" reads "+where, "%s shows %s to %s", s.route, s.marker, s.by.name)
 	}
 	if s.withdrawn && s.event == nil {
@@ -301,6 +301,13 @@ func (w *world) wordsKeepTheirReaders(s sighting, p protection) {
 	if s.m.record().Erased && (s.on == s.m || s.field() == s.path && !s.m.namesWhatStays()) {
 		w.fail("2 erased words stay in "+where, "%s shows %s to %s", s.route, s.marker, s.by.name)
 	}
+}
+
+// isIssuedForWall reports whether the wall shows words that staff retold in a typical case, and that a second person issued.
+func (w *world) isIssuedForWall(s sighting, p protection) bool {
+	issued := func(m *matter) bool { return m.name == s.m.name+".typical_case" && m.record().State == "issued" }
+	retold := s.path == "title" || strings.HasSuffix(s.path, "/terms")
+	return s.route == "getWall" && retold && !p.restricted && !p.accusation && slices.ContainsFunc(w.matters, issued)
 }
 
 // isOwnLostNote reports whether a desk or leader is shown their own office's note on a step that lost a conflict.
