@@ -7,12 +7,9 @@ import (
 	"github.com/fengqiao/fengqiao/cluster/internal/order"
 )
 
-// baselineLevel is the newest rules level of the baseline, which is the oldest release that this one is tested to share a county with.
-// A member with an older release keeps its line, its seat and its USB files, because its work and its own upgrade travel that way.
-// It gets no further seat, and no such box comes in.
-const baselineLevel = 4
-
-func outdated(box envelope.Member) bool { return box.MaxLevel < baselineLevel }
+// outdated reports whether a box is older than the previous release. Such a member keeps its line, its seat and its USB files,
+// because its work and its own upgrade travel that way. It gets no further seat, and no such box comes in.
+func outdated(box envelope.Member) bool { return box.MaxLevel < envelope.BaselineLevel }
 
 // OutdatedError names a box that must be upgraded first.
 type OutdatedError struct{ Organisation string }

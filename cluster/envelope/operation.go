@@ -13,8 +13,12 @@ import (
 // rules that it knows. Both only grow.
 const (
 	Format = 1
-	Level  = 5
+	Level  = 6
 )
+
+// BaselineLevel is the newest rules level of the previous release, and the lowest at which every feature works.
+// Older data is raised to it as soon as every box of the county knows it.
+const BaselineLevel = 5
 
 // Limits of one operation. They bound memory and log entries; longer
 // material belongs into an attachment.

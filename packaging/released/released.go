@@ -11,7 +11,7 @@ import (
 )
 
 // Baseline is the newest release. Programs, mixed counties and taking an upgrade back are held to it alone.
-const Baseline = "c2a23a44"
+const Baseline = "60224317"
 
 // Release is a version whose stored data must open.
 type Release struct {
@@ -26,6 +26,7 @@ func Releases() []Release {
 		{Commit: "de1ca4a5", Level: 2},
 		{Commit: "35a668dc", Level: 3},
 		{Commit: "c2a23a44", Level: 4},
+		{Commit: "60224317", Level: 5},
 	}
 }
 
