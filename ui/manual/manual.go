@@ -14,11 +14,11 @@ import (
 	"sync"
 	"unicode"
 
-	"github.com/yuin/goldmark"
-	"github.com/yuin/goldmark/ast"
-	"github.com/yuin/goldmark/extension"
-	"github.com/yuin/goldmark/parser"
-	"github.com/yuin/goldmark/text"
+	"github.com/yuin/goldmark/v2/ast"
+	"github.com/yuin/goldmark/v2/extension"
+	"github.com/yuin/goldmark/v2/parser"
+	"github.com/yuin/goldmark/v2/renderer/html"
+	"github.com/yuin/goldmark/v2/text"
 )
 
 // Root is the address below which the pages lie.
@@ -63,12 +63,12 @@ type page struct {
 }
 
 // Page gives a page as HTML; no name is that of the contents.
-func Page(lang, name string) (html []byte, found bool) {
+func Page(lang, name string) (content []byte, found bool) {
 	if name == "" {
 		name = contents
 	}
-	html, found = pages()[path.Join(lang, name)]
-	return html, found
+	content, found = pages()[path.Join(lang, name)]
+	return content, found
 }
 
 // Picture returns a JPEG file that a page shows. The browser tests take them (make pictures).
@@ -91,7 +91,7 @@ func Preferred(accept string) string {
 
 // pages renders the manual when somebody first asks for it.
 var pages = sync.OnceValue(func() map[string][]byte {
-	html := map[string][]byte{}
+	all := map[string][]byte{}
 	for _, lang := range Languages {
 		entries := entriesOf(lang)
 		names, err := fs.Glob(sources, lang+"/*.md")
@@ -105,13 +105,16 @@ var pages = sync.OnceValue(func() map[string][]byte {
 			if err := frame().Execute(&out, p); err != nil {
 				panic(fmt.Errorf("%s: %w", file, err)) // it is embedded, and a test reads it
 			}
-			html[path.Join(lang, p.Name)] = out.Bytes()
+			all[path.Join(lang, p.Name)] = out.Bytes()
 		}
 	}
-	return html
+	return all
 })
 
-var markdown = goldmark.New(goldmark.WithExtensions(extension.Table), goldmark.WithParserOptions(parser.WithAutoHeadingID()))
+var (
+	markdown = parser.New(parser.WithExtensions(extension.TableParser), parser.WithAutoHeadingID(), parser.WithIDGenerator(anchors{}))
+	renderer = html.New(html.WithExtensions(extension.TableHTMLRenderer))
+)
 
 // parse reads a file of the manual.
 func parse(file string) (source []byte, doc ast.Node) {
@@ -119,8 +122,7 @@ func parse(file string) (source []byte, doc ast.Node) {
 	if err != nil {
 		panic(err) // it is embedded
 	}
-	ids := parser.NewContext(parser.WithIDs(&anchors{taken: map[string]int{}}))
-	return source, markdown.Parser().Parse(text.NewReader(source), parser.WithContext(ids))
+	return source, markdown.Parse(source)
 }
 
 func read(file string) page {
@@ -134,17 +136,16 @@ func read(file string) page {
 			case 1:
 				p.Title = plain(n, source)
 			case 2:
-				id, _ := n.AttributeString("id")
-				p.Parts = append(p.Parts, part{string(id.([]byte)), plain(n, source)})
+				p.Parts = append(p.Parts, part{anchorOf(n, source), plain(n, source)})
 			}
 		case *ast.Link:
-			n.Destination = []byte(address(p.Lang, string(n.Destination)))
+			n.Destination = text.NewSingleLineValue(address(p.Lang, n.Destination.Value(source)), text.IdentityDecoder)
 		case *ast.Image:
-			n.Destination = []byte(path.Join(Root, p.Lang, string(n.Destination)))
+			n.Destination = text.NewSingleLineValue(path.Join(Root, p.Lang, n.Destination.Value(source)), text.IdentityDecoder)
 		}
 	})
 	var body bytes.Buffer
-	if err := markdown.Renderer().Render(&body, source, doc); err != nil {
+	if err := renderer.Render(&body, source, doc); err != nil {
 		panic(fmt.Errorf("%s: %w", file, err)) // it writes to memory
 	}
 	p.Body = template.HTML(withEnglishAnchors(body.String(), file))
@@ -152,25 +153,30 @@ func read(file string) page {
 }
 
 // withEnglishAnchors lets each heading answer to the anchor of its English version too, so that one link serves both languages.
-func withEnglishAnchors(html, file string) string {
+func withEnglishAnchors(body, file string) string {
 	own, english := headingIDs(file), headingIDs("en/"+path.Base(file))
 	for i, id := range own[:min(len(own), len(english))] {
 		if !slices.Contains(own, english[i]) {
 			tag := ` id="` + id + `">`
-			html = strings.Replace(html, tag, tag+`<span id="`+english[i]+`"></span>`, 1)
+			body = strings.Replace(body, tag, tag+`<span id="`+english[i]+`"></span>`, 1)
 		}
 	}
-	return html
+	return body
 }
 
 func headingIDs(file string) (ids []string) {
-	_, doc := parse(file)
+	source, doc := parse(file)
 	walk(doc, func(n ast.Node) {
-		if id, has := n.AttributeString("id"); has {
-			ids = append(ids, string(id.([]byte)))
+		if heading, ok := n.(*ast.Heading); ok {
+			ids = append(ids, anchorOf(heading, source))
 		}
 	})
 	return ids
+}
+
+func anchorOf(heading *ast.Heading, source []byte) string {
+	id, _ := heading.Attribute("id") // The parser gives every heading one.
+	return id.Value(source)
 }
 
 // entriesOf lists the pages that the contents name, under their headings.
@@ -183,7 +189,7 @@ func entriesOf(lang string) (list []entry) {
 				list = append(list, entry{Title: plain(n, source)})
 			}
 		case *ast.Link:
-			if name, ok := strings.CutSuffix(string(n.Destination), ".md"); ok {
+			if name, ok := strings.CutSuffix(n.Destination.Value(source), ".md"); ok {
 				list = append(list, entry{name, plain(n, source)})
 			}
 		}
@@ -221,19 +227,30 @@ func walk(doc ast.Node, visit func(ast.Node)) {
 func plain(n ast.Node, source []byte) string {
 	var out strings.Builder
 	walk(n, func(n ast.Node) {
-		if t, ok := n.(*ast.Text); ok {
-			out.Write(t.Value(source))
-		}
+		out.WriteString(ownText(n, source))
 	})
 	return out.String()
 }
 
-// anchors names headings in any script, as code forges do, so that a link
-// leads to the same place there and here.
-type anchors struct{ taken map[string]int }
+// ownText is the text that a node holds itself, and not in its children.
+func ownText(n ast.Node, source []byte) string {
+	switch n := n.(type) {
+	case *ast.Text:
+		return n.Value.Value(source)
+	case *ast.CodeSpan:
+		return n.Value.Value(source)
+	case *ast.CodeBlock:
+		return n.Value.Str(source)
+	}
+	return ""
+}
 
-func (a *anchors) Generate(value []byte, _ ast.NodeKind) []byte {
-	id := strings.Map(func(r rune) rune {
+// anchors names headings in any script, as code forges do, so that a link
+// leads to the same place there and here. The parser numbers those that repeat.
+type anchors struct{}
+
+func (anchors) Generate(value []byte, _ ast.NodeKind) []byte {
+	return bytes.Map(func(r rune) rune {
 		switch {
 		case unicode.IsLetter(r), unicode.IsDigit(r), r == '-', r == '_':
 			return unicode.ToLower(r)
@@ -241,13 +258,5 @@ func (a *anchors) Generate(value []byte, _ ast.NodeKind) []byte {
 			return '-'
 		}
 		return -1
-	}, string(value))
-	n := a.taken[id]
-	a.taken[id]++
-	if n > 0 {
-		id = fmt.Sprintf("%s-%d", id, n)
-	}
-	return []byte(id)
+	}, value)
 }
-
-func (a *anchors) Put(value []byte) { a.taken[string(value)]++ }

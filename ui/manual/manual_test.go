@@ -11,7 +11,8 @@ import (
 	"testing"
 	"unicode/utf8"
 
-	"github.com/yuin/goldmark/ast"
+	"github.com/yuin/goldmark/v2/ast"
+	"github.com/yuin/goldmark/v2/parser"
 )
 
 // TestLanguages: both have the same pages, with the same parts in one order.
@@ -37,7 +38,7 @@ func shapes(t *testing.T, lang string) map[string][]string {
 	all := map[string][]string{}
 	for _, file := range files(t, lang) {
 		name, shape := path.Base(file), []string{}
-		_, doc := parse(file)
+		source, doc := parse(file)
 		walk(doc, func(n ast.Node) {
 			switch n := n.(type) {
 			case *ast.Heading:
@@ -45,10 +46,10 @@ func shapes(t *testing.T, lang string) map[string][]string {
 			case *ast.Link:
 				shape = append(shape, "link")
 			case *ast.Image:
-				shape = append(shape, string(n.Destination))
+				shape = append(shape, n.Destination.Value(source))
 			default:
 				switch kind := n.Kind().String(); kind {
-				case "Table", "TableRow", "ListItem", "FencedCodeBlock", "Blockquote":
+				case "Table", "TableRow", "ListItem", "CodeBlock", "Blockquote":
 					shape = append(shape, kind)
 				}
 			}
@@ -216,7 +217,7 @@ func check(t *testing.T, file, link string) {
 }
 
 func headings(text string) (ids []string) {
-	names := &anchors{taken: map[string]int{}}
+	names := parser.NewIDs(parser.WithIDGenerator(anchors{}))
 	for _, m := range regexp.MustCompile(`(?m)^#+ (.+)$`).FindAllStringSubmatch(text, -1) {
 		ids = append(ids, string(names.Generate([]byte(m[1]), ast.KindHeading)))
 	}

@@ -2,13 +2,12 @@ package manual
 
 import (
 	"bytes"
-	"fmt"
 	"html/template"
 	"io/fs"
 	"strings"
 	"sync"
 
-	"github.com/yuin/goldmark/ast"
+	"github.com/yuin/goldmark/v2/ast"
 
 	"github.com/fengqiao/fengqiao/search/passages"
 )
@@ -97,9 +96,8 @@ func sectionsOf(lang string, e entry) (all []section) {
 		case heading.Level == 1:
 			all = append(all, section{passages.Passage{Heading: e.Title}, e.Title, address(lang, e.Name+".md")})
 		default:
-			id, _ := heading.AttributeString("id")
-			text := plain(heading, source)
-			all = append(all, section{passages.Passage{Heading: text}, e.Title + " › " + text, address(lang, fmt.Sprintf("%s.md#%s", e.Name, id))})
+			text, link := plain(heading, source), address(lang, e.Name+".md#"+anchorOf(heading, source))
+			all = append(all, section{passages.Passage{Heading: text}, e.Title + " › " + text, link})
 		}
 	}
 	return all
@@ -109,16 +107,10 @@ func sectionsOf(lang string, e entry) (all []section) {
 func blockText(block ast.Node, source []byte) string {
 	var out strings.Builder
 	walk(block, func(n ast.Node) {
-		switch n := n.(type) {
-		case *ast.Text:
-			out.Write(n.Value(source))
-		case *ast.FencedCodeBlock:
-			out.Write(n.Lines().Value(source))
-		default:
-			if n.Type() == ast.TypeBlock {
-				out.WriteByte(' ')
-			}
+		if _, isBlock := n.(ast.BlockNode); isBlock {
+			out.WriteByte(' ')
 		}
+		out.WriteString(ownText(n, source))
 	})
 	return out.String()
 }

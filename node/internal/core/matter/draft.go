@@ -1,7 +1,7 @@
 package matter
 
 import (
-	"github.com/google/uuid"
+	"uuid"
 
 	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/node/domain"
@@ -96,5 +96,5 @@ func Precede(d *Draft, r *domain.Record, before ...*Draft) {
 // NewRecordID is a UUID of version 7 (RFC 9562). Records made one after another lie side by side in the store, so that
 // a transaction touches few pages, and keep their order within a millisecond. Nothing reads the time back.
 func NewRecordID() envelope.RecordID {
-	return envelope.RecordID(uuid.Must(uuid.NewV7())) // It fails only if crypto/rand does, which never returns an error.
+	return envelope.RecordID(uuid.NewV7())
 }

@@ -13,8 +13,6 @@ import (
 	"io"
 	"time"
 
-	"github.com/google/uuid"
-
 	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/lib/seal"
@@ -360,11 +358,13 @@ func KeysOf(secret seal.Key) (Keys, error) {
 }
 
 // recordNamespace is the UUID namespace of RecordID. Stored matters depend on it.
-var recordNamespace = uuid.UUID([]byte("fengqiao/window/"))
+const recordNamespace = "fengqiao/window/"
 
 // RecordID derives the ID of the matter that a message begins, so that a message which is brought in twice makes one matter.
 // It is a name-based UUID of version 8 (RFC 9562).
 func RecordID(window, number string) envelope.RecordID {
-	name := "record/1\x00" + window + "\x00" + number
-	return envelope.RecordID(uuid.NewHash(sha256.New(), recordNamespace, []byte(name), 8))
+	sum := sha256.Sum256([]byte(recordNamespace + "record/1\x00" + window + "\x00" + number))
+	sum[6] = sum[6]&0x0f | 0x80 // version
+	sum[8] = sum[8]&0x3f | 0x80 // variant
+	return envelope.RecordID(sum[:16])
 }
