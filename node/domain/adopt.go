@@ -82,7 +82,7 @@ func (f *folding) named() (*Step, bool) {
 
 // Adoptable reports whether the late step may be taken again by adopting it.
 func Adoptable(def *Definition, l LateStep) bool {
-	step, ok := def.Step(l.Step)
+	step, ok := def.StepOrCustom(l.Step)
 	return ok && !slices.Contains(handsOver, step.Effect)
 }
 
@@ -118,7 +118,7 @@ func (f *folding) takeLate(r *Record) *envelope.Verdict {
 	if step != f.quote.Step || !TakesLate(f.def, *f.quote) {
 		return verdict(envelope.Invalid, ReasonInput)
 	}
-	f.step, _ = f.def.Step(step)
+	f.step, _ = f.def.StepOrCustom(step)
 	if begins := f.step.Effect == Create; begins != r.Refused {
 		return verdict(envelope.Invalid, ReasonState)
 	}
@@ -155,7 +155,7 @@ func Said(op *envelope.Operation, v envelope.Verdict) LateStep {
 // Entry is the line that it would be in the timeline.
 func (l LateStep) Entry(def *Definition) Entry {
 	e := Entry{Op: l.Op, Step: l.Step, Actor: l.Actor, At: l.At, Time: l.Time}
-	if step, ok := def.Step(l.Step); ok {
+	if step, ok := def.StepOrCustom(l.Step); ok {
 		e.Effect, e.To = step.Effect, step.To
 	}
 	e.Target, _ = l.Open[InTo].(string)

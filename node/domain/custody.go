@@ -141,7 +141,8 @@ func (f *folding) astray(r *Record) bool {
 	if r == nil || r.Erased || f.def == nil || r.Definition.ID != f.def.ID || f.op.Actor.User.IsZero() {
 		return false
 	}
-	step, ok := f.def.Step(f.op.Step)
+	step, ok := f.def.StepOrCustom(f.op.Step)
+	ok = ok && step.Level <= f.op.Level
 	return ok && step.Effect != Create && f.op.Class != envelope.ClassC && Carries(f.op) && !slices.Contains(handsOver, step.Effect) &&
 		f.op.Origin != f.rules.Seat(r.Custodian).Origin && (f.rules.Authority(f.op) || f.lent())
 }

@@ -228,6 +228,8 @@ type Step struct {
 	// Opens reports another matter in the same breath.
 	Opens *Opening `yaml:"opens" json:"opens,omitempty"`
 	Note  string   `yaml:"note" json:"note,omitempty"` // "", optional or required
+	// Level is the rules level that a step of the engine needs. It is 0 for a kind's own steps, and is never stored.
+	Level uint16 `yaml:"-" json:"-"`
 }
 
 // Takes reports whether a person gives the field with the step. A step that

@@ -51,7 +51,7 @@ var effectClass = map[Effect]envelope.Class{
 	Receipt: envelope.ClassB, Instruct: envelope.ClassB, Urge: envelope.ClassB,
 	LinkTo: envelope.ClassB, AssistDone: envelope.ClassB,
 	IssueCard: envelope.ClassB, LiftCard: envelope.ClassB, WithdrawEntry: envelope.ClassB,
-	Recall: envelope.ClassC,
+	CustomEntry: envelope.ClassB, Recall: envelope.ClassC,
 
 	Create: envelope.ClassA, Amend: envelope.ClassA, Move: envelope.ClassA,
 	FileDocument: envelope.ClassA, VoidDocument: envelope.ClassA,

@@ -29,6 +29,7 @@ func init() {
 		OfferTo: offer, TakeOver: takeOver, ReturnOffer: closeOffer, WithdrawOffer: closeOffer,
 		Recall: recall, Adopt: moved, Restate: restate, Renumber: renumber, Erase: erase,
 		WithdrawEntry: noted, // See applyWithdrawals.
+		CustomEntry:   noted,
 	}
 }
 

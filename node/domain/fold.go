@@ -119,7 +119,7 @@ func (f *folding) prepare(r *Record) *envelope.Verdict {
 	if f.def, ok = f.rules.Definition(f.op.Definition); !ok {
 		return verdict(envelope.Invalid, ReasonDefinition)
 	}
-	if f.step, ok = f.named(); !ok {
+	if f.step, ok = f.named(); !ok || f.step.Level > f.op.Level {
 		return verdict(envelope.Invalid, ReasonStep)
 	}
 	if !f.classFits() {

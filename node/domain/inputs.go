@@ -21,6 +21,9 @@ var numbering = []Effect{Create, Renumber}
 // checkInputs admits the inputs that the engine knows or the step declares,
 // of the right type, and asks for those that the step requires.
 func (f *folding) checkInputs() *envelope.Verdict {
+	if f.step.Effect == CustomEntry {
+		return f.checkCustomInputs()
+	}
 	for path, v := range f.op.Open {
 		if !reserved(path) || path == InShift && ShiftOf(f.op) != "" {
 			continue

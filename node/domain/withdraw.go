@@ -27,9 +27,9 @@ var withdrawStep = Step{
 	Inputs: []Field{{Key: "entries", Title: Text{ZH: "撤回的内容", EN: "What is withdrawn"}, Type: TypeLabels, Required: true, Max: 100}},
 }
 
-// StepOrWithdrawal finds a step of the kind, or the built-in StepWithdrawEntry.
+// StepOrWithdrawal finds a step of the kind, the built-in StepWithdrawEntry, or StepCustomEntry.
 func (d *Definition) StepOrWithdrawal(id string) (*Step, bool) {
-	if step, own := d.Step(id); own || id != StepWithdrawEntry || slices.Contains(guardedFamilies, d.Family) {
+	if step, own := d.StepOrCustom(id); own || id != StepWithdrawEntry || slices.Contains(guardedFamilies, d.Family) {
 		return step, own
 	}
 	return &withdrawStep, true

@@ -23,7 +23,7 @@ func (v *validator) steps() {
 		v.unique(path+".id", s.ID, seen)
 		v.title(path+".title", s.Title)
 		class, ok := domain.ClassOf(s.Effect)
-		if !ok {
+		if !ok || s.Effect == domain.CustomEntry { // Only the engine's own step has that effect.
 			v.bad(path+".effect", "没有作用 "+string(s.Effect), "There is no effect "+string(s.Effect)+".")
 			continue
 		}

@@ -113,7 +113,7 @@ func (b *Ledger) CatchUp(ctx context.Context) (caughtUp bool, err error) {
 // custodian of a recall. What the box cannot open itself it cannot grant.
 func (t *Turn) Grants(op *envelope.Operation, r *domain.Record) (frames []*envelope.KeyFrame, err error) {
 	def, _ := t.Policy().Definition(op.Definition)
-	step, ok := def.Step(op.Step)
+	step, ok := def.StepOrCustom(op.Step)
 	if !ok || r == nil {
 		return nil, nil
 	}

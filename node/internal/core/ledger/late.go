@@ -39,7 +39,7 @@ func (t *orderTurn) astray(j *judgement) bool {
 		j.verdict.Code == envelope.Waiting || alone || !domain.Carries(op) || !t.base.Authority(op) && !t.base.Lent(op) {
 		return false
 	}
-	step, known := def.Step(op.Step)
+	step, known := def.StepOrCustom(op.Step)
 	switch {
 	case !known:
 		return false
