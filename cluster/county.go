@@ -76,6 +76,8 @@ type Config struct {
 	// Needs is the level that the box's own work asks of whoever reads it; nil
 	// is the first.
 	Needs func() uint16
+	// Level is the level in force on the box alone, at which a county that it founds begins. It may be nil.
+	Level func() uint16
 	// Expect is told the level of the county before the box joins it. It may be nil.
 	Expect func(level uint16) error
 	// Heir: the box has the keys of its organisation from the county, in place of
@@ -240,6 +242,9 @@ func Found(ctx context.Context, c Config, listen string, addresses []string) (*M
 	needs := uint16(0)
 	if c.Needs != nil { // or the order could not take what the box said alone
 		needs = c.Needs()
+	}
+	if c.Level != nil {
+		needs = max(needs, c.Level())
 	}
 	if err := member.found(ctx, cluster, needs, ended, incarnation); err != nil {
 		return nil, errors.Join(err, member.Close())

@@ -76,7 +76,7 @@ func (c copiedAudit) arrives(town *countyBox, want string) {
 //test:long
 func TestAuditReachesTheCountyOnce(t *testing.T) {
 	t.Parallel()
-	county, town := newCountyBoxAt(t, countyCode, 2), newCountyBoxAt(t, townA, 2)
+	county, town := newCountyBox(t, countyCode), newCountyBox(t, townA)
 	c := copiedAudit{t, county}
 	c.mark(town, "alone")
 	federate(t, county, town)

@@ -17,7 +17,7 @@ import (
 //test:long
 func TestAnOutcomeReturnsFromAnotherBoxOverACutLine(t *testing.T) {
 	t.Parallel()
-	county, town := newCountyBoxAt(t, countyCode, envelope.Level), newCountyBoxAt(t, townA, envelope.Level)
+	county, town := newCountyBox(t, countyCode), newCountyBox(t, townA)
 	desk := town.person(t, "desk", domain.Grant{Role: domain.RoleDutyOfficer, Organisation: townA})
 	leader := town.person(t, "leader", domain.Grant{Role: domain.RoleLeader, Organisation: townA})
 	officer := county.person(t, "officer", domain.Grant{Role: domain.RolePetitionOfficer, Organisation: countyCode})
@@ -66,7 +66,7 @@ func TestAnOutcomeReturnsFromAnotherBoxOverACutLine(t *testing.T) {
 //test:long
 func TestAnAnswerGivenBehindACutReachesTheCountyThatTookOver(t *testing.T) {
 	t.Parallel()
-	county, town := newCountyBoxAt(t, countyCode, envelope.Level), newCountyBoxAt(t, townA, envelope.Level)
+	county, town := newCountyBox(t, countyCode), newCountyBox(t, townA)
 	desk := town.person(t, "desk", domain.Grant{Role: domain.RoleDutyOfficer, Organisation: townA})
 	clerk := town.person(t, "clerk", domain.Grant{Role: domain.RolePetitionOfficer, Organisation: townA})
 	officer := county.person(t, "officer", domain.Grant{Role: domain.RoleCountyOfficer, Organisation: countyCode})

@@ -85,7 +85,7 @@ func TestTicketGoesOnByOffer(t *testing.T) {
 //test:long
 func TestRedWaterAfterHandover(t *testing.T) {
 	t.Parallel()
-	county, town := newCountyBoxAt(t, countyCode, 2), newCountyBoxAt(t, townA, 2)
+	county, town := newCountyBox(t, countyCode), newCountyBox(t, townA)
 	system := town.person(t, "xitong", domain.Grant{Role: domain.RoleSystemAdmin, Organisation: townA})
 	must := func(err error) {
 		t.Helper()

@@ -57,7 +57,7 @@ func requireFactor(t *testing.T, b *countyBox) []string {
 //test:long
 func TestSecondFactorWithTheLineCutAndAtAStandIn(t *testing.T) {
 	t.Parallel()
-	county, a := newCountyBoxAt(t, countyCode, 2), newCountyBoxAt(t, townA, 2)
+	county, a := newCountyBox(t, countyCode), newCountyBox(t, townA)
 	federate(t, county, a)
 	sheet := printed(t, county)
 	until(t, "the box does not give its keys", func() bool { return a.Box.Custody.Escrowed() })
@@ -92,7 +92,7 @@ func TestSecondFactorWithTheLineCutAndAtAStandIn(t *testing.T) {
 
 func TestSecondFactorAfterARestore(t *testing.T) {
 	t.Parallel()
-	old := newCountyBoxAt(t, townA, 2)
+	old := newCountyBox(t, townA)
 	codes := requireFactor(t, old)
 	archive, key := archiveOf(t, old)
 	old.stop(t)

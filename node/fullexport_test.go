@@ -14,7 +14,7 @@ import (
 //test:long
 func TestFullExportIsATownshipsOwnAndWorksWithItsLineCut(t *testing.T) {
 	t.Parallel()
-	county, town := newCountyBoxAt(t, countyCode, 2), newCountyBoxAt(t, townA, 2)
+	county, town := newCountyBox(t, countyCode), newCountyBox(t, townA)
 	leader := town.person(t, "zhenzhang", domain.Grant{Role: domain.RoleLeader, Organisation: townA})
 	above := county.person(t, "xianzhang", domain.Grant{Role: domain.RoleLeader, Organisation: countyCode})
 	town.report(t, "路灯不亮")

@@ -121,9 +121,6 @@ func New(o Options) (*Node, error) {
 	if err := restore.DropUpload(o.Dir); err != nil {
 		return nil, errors.Join(err, box.Ledger.Close())
 	}
-	if err := control.AfterEarlierRelease(o.Dir, raising.BeginAgain); err != nil {
-		return nil, errors.Join(err, box.Ledger.Close())
-	}
 	index, err := search.Open(box.System.Search.IndexDir())
 	if err != nil {
 		return nil, errors.Join(err, box.Ledger.Close())

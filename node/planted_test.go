@@ -228,7 +228,7 @@ func expectLeft(t *testing.T, search func() map[string][]string, want map[string
 func TestPlantedPerson(t *testing.T) {
 	t.Parallel()
 	portal, county, first := countyWithPortal(t)
-	second := newCountyBoxAt(t, townB, 2)
+	second := newCountyBox(t, townB)
 	comeIn(t, county, second)
 	converge(t, time.Minute, county, first, second)
 	planted := map[string]*domain.Record{}

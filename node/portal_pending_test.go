@@ -80,7 +80,7 @@ func countyWithPortal(t *testing.T) (w *publicWindow, county, town *countyBox) {
 	w = &publicWindow{dir: t.TempDir()}
 	w.start(t)
 	t.Cleanup(func() { w.stop() })
-	county, town = newCountyBoxAt(t, countyCode, 2), newCountyBoxAt(t, townA, 2)
+	county, town = newCountyBox(t, countyCode), newCountyBox(t, townA)
 	federate(t, county, town)
 	until(t, "the county does not reach level 2", func() bool { return atLevel(2, county, town) })
 	w.connect(t, town)

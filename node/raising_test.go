@@ -1,7 +1,6 @@
 package node_test
 
 import (
-	"net"
 	"net/http"
 	"os"
 	"path/filepath"
@@ -30,12 +29,10 @@ func upgradedBox(t *testing.T, org string, level uint16) *countyBox {
 	}
 	b.start(t)
 	t.Cleanup(func() { b.stop(t) })
-	if err := b.Box.Custody.SaveLevel(level); err != nil {
-		t.Fatal(err)
-	}
 	spec := fixture.CountyMember(org)
-	spec.Level = 1 // The set-up then leaves the level as it is.
+	spec.Level = level
 	fixture.Found(t, b.Box, spec)
+	succeed(t, b.Box.Ledger.ID.SetExtra(map[string]string{"level_held": ""})) // It was not set up for an older county.
 	b.look(t)
 	return b
 }
@@ -69,20 +66,6 @@ func (b *countyBox) restartAfter(t *testing.T, d time.Duration, meanwhile ...fun
 	b.clock.ahead.Add(d.Milliseconds())
 	b.start(t)
 	b.look(t)
-}
-
-// leaveEarlierSocket leaves the trace of a start of c2a23a44.
-func (b *countyBox) leaveEarlierSocket(t *testing.T) {
-	t.Helper()
-	short := filepath.Join(filepath.Dir(filepath.Dir(b.dir)), filepath.Base(filepath.Dir(b.dir))[:8]+filepath.Base(b.dir)+".sock")
-	l, err := net.ListenUnix("unix", &net.UnixAddr{Name: short})
-	if err != nil {
-		t.Fatal(err)
-	}
-	defer l.Close()
-	if err := os.Rename(short, filepath.Join(b.dir, "control.sock")); err != nil {
-		t.Fatal(err)
-	}
 }
 
 // planned reports whether a box announces the raise in so much time, with these obstacles, each as "reason organisation".
@@ -139,29 +122,76 @@ func (b *countyBox) auditedAs(t *testing.T, action string) (roles []string) {
 
 func TestStandaloneBoxRaisesItselfAfterSevenDays(t *testing.T) {
 	t.Parallel()
-	for level := uint16(2); level < envelope.Level; level++ {
+	b := upgradedBox(t, townA, envelope.BaselineLevel)
+	b.expectPlan(t, b, 7*oneDay)
+	var inbox map[string]any
+	if w := b.browser(t, domain.RoleSystemAdmin).do("GET", "/inbox", nil, &inbox); !strings.Contains(w.Body.String(), "be taken back") {
+		t.Errorf("the administrator is not told: %s", w.Body)
+	}
+	runFor(t, 7*oneDay-time.Hour, b)
+	b.expectPlan(t, b, time.Hour)
+	runFor(t, time.Hour, b)
+	expectRaise(t, b)
+	if got := b.auditedAs(t, "county_level"); !slices.Equal(got, []string{domain.RoleBox + " ok"}) {
+		t.Errorf("audited as %q", got)
+	}
+}
+
+func TestOlderDataRisesToTheBaselineAtOnce(t *testing.T) {
+	t.Parallel()
+	for level := uint16(1); level < envelope.BaselineLevel; level++ {
 		b := upgradedBox(t, townA, level)
+		if def, _, _ := b.Box.Ledger.Policy.Load().Kind("event"); !atLevel(envelope.BaselineLevel, b) || def.Level != envelope.BaselineLevel {
+			t.Errorf("from level %d, the box is at level %d and its events at %d", level, b.Box.Level(), def.Level)
+		}
 		b.expectPlan(t, b, 7*oneDay)
-		var inbox map[string]any
-		if w := b.browser(t, domain.RoleSystemAdmin).do("GET", "/inbox", nil, &inbox); !strings.Contains(w.Body.String(), "be taken back") {
-			t.Errorf("the administrator is not told: %s", w.Body)
-		}
-		runFor(t, 7*oneDay-time.Hour, b)
-		b.expectPlan(t, b, time.Hour)
-		runFor(t, time.Hour, b)
-		expectRaise(t, b)
-		if def, _, _ := b.Box.Ledger.Policy.Load().Kind("event"); def.Level < 4 {
-			t.Errorf("from level %d, events stay at level %d", level, def.Level)
-		}
-		if got := b.auditedAs(t, "county_level"); !slices.Equal(got, []string{domain.RoleBox + " ok"}) {
-			t.Errorf("audited as %q", got)
-		}
+	}
+}
+
+// setInstallerStep leaves the state that root's installer writes.
+func (b *countyBox) setInstallerStep(t *testing.T, step string) {
+	t.Helper()
+	succeed(t, os.WriteFile(filepath.Join(b.programs, "state.json"), []byte(`{"request":"r","step":"`+step+`"}`), 0o600))
+}
+
+//test:long
+func TestCountyRisesToTheBaselineOnceEveryBoxCan(t *testing.T) {
+	t.Parallel()
+	county, a := newCountyBoxAt(t, countyCode, 4), newCountyBoxAt(t, townA, 4)
+	county.restartAfter(t, 0, func() { county.programs = t.TempDir() })
+	county.setInstallerStep(t, "trying")
+	succeed(t, county.Box.Ledger.ID.SetExtra(map[string]string{"level_not_before": "9999999999999"})) // as 0.5 keeps a postponement
+	federate(t, county, a)
+	converge(t, time.Minute, county, a)
+	county.expectPlan(t, county, 0, "upgrading "+countyCode)
+	refused(t, "nothing_to_postpone", second(county.County().PostponeLevel()))
+	if s := status(t, county); s.NextLevel != envelope.BaselineLevel || s.LevelPlan.MayPostpone {
+		t.Errorf("the page offers level %d with %+v", s.NextLevel, s.LevelPlan)
+	}
+
+	a.line.set(true)
+	county.expectPlan(t, county, 0, "silent "+townA, "upgrading "+countyCode)
+	county.setInstallerStep(t, "done")
+	county.expectPlan(t, county, 0, "silent "+townA)
+	open := a.report(t, "断线时登记")
+	a.line.set(false)
+	until(t, "the county does not rise to the baseline", func() bool {
+		county.look(t)
+		return atLevel(envelope.BaselineLevel, county, a)
+	})
+	until(t, "the open matter stays under its old version", func() bool {
+		r, err := county.Box.Ledger.Record(open.ID)
+		return err == nil && r.Definition.Version > open.Definition.Version
+	})
+	county.look(t)
+	if !atLevel(envelope.BaselineLevel, county) {
+		t.Errorf("the county went on to level %d", county.Box.Level())
 	}
 }
 
 func TestWhatCountsAsSevenDays(t *testing.T) {
 	t.Parallel()
-	b := upgradedBox(t, townA, 4)
+	b := upgradedBox(t, townA, envelope.BaselineLevel)
 	expect := func(days time.Duration, waits ...string) { t.Helper(); b.expectPlan(t, b, days*oneDay, waits...) }
 	runFor(t, oneDay, b)
 	b.restartAfter(t, oneDay)
@@ -189,30 +219,20 @@ func TestWhatCountsAsSevenDays(t *testing.T) {
 	}
 	b.restartAfter(t, 0, useTerminal)
 	expect(3)
-	b.restartAfter(t, 0, func() { b.leaveEarlierSocket(t) }, useTerminal)
-	expect(7)
-	runFor(t, 2*oneDay, b)
-	b.restartAfter(t, 0)
-	expect(5)
 	b.restartAfter(t, 0, func() { b.version = "2" })
 	expect(7)
 
-	installer := func(step string) {
-		if err := os.WriteFile(filepath.Join(b.programs, "state.json"), []byte(`{"request":"r","step":"`+step+`"}`), 0o600); err != nil {
-			t.Fatal(err)
-		}
-	}
 	b.restartAfter(t, 0, func() { b.programs = t.TempDir() })
-	installer("returning")
+	b.setInstallerStep(t, "returning")
 	runFor(t, 8*oneDay, b)
 	expect(0, "upgrading "+townA)
-	installer("refused")
+	b.setInstallerStep(t, "refused")
 	expectRaise(t, b)
 }
 
 func TestAdministratorPutsTheRaiseOff(t *testing.T) {
 	t.Parallel()
-	b := upgradedBox(t, townA, 4)
+	b := upgradedBox(t, townA, envelope.BaselineLevel)
 	for range 2 {
 		if w := b.browser(t, domain.RoleSystemAdmin).do("POST", "/county/level/postpone", nil, nil); w.Code != http.StatusNoContent {
 			t.Fatal(w.Code, w.Body)
@@ -241,7 +261,7 @@ func TestAdministratorPutsTheRaiseOff(t *testing.T) {
 
 func TestRestoreLeavesTheDateOfTheRaiseAlone(t *testing.T) {
 	t.Parallel()
-	b := upgradedBox(t, townA, 4)
+	b := upgradedBox(t, townA, envelope.BaselineLevel)
 	runFor(t, 2*oneDay, b)
 	archive, key := archiveOf(t, b)
 	runFor(t, 3*oneDay, b)
@@ -255,7 +275,7 @@ func TestRestoreLeavesTheDateOfTheRaiseAlone(t *testing.T) {
 
 func TestSwitchingOnLeavesTimeToPutTheRaiseOff(t *testing.T) {
 	t.Parallel()
-	b := upgradedBox(t, townA, 4)
+	b := upgradedBox(t, townA, envelope.BaselineLevel)
 	succeed(t, second(b.County().PostponeLevel()))
 	runFor(t, 12*oneDay, b)
 	b.restartAfter(t, time.Minute)
@@ -268,7 +288,7 @@ func TestSwitchingOnLeavesTimeToPutTheRaiseOff(t *testing.T) {
 
 func TestBoxesForAnOlderCountyWaitForIt(t *testing.T) {
 	t.Parallel()
-	county, a := newCountyBoxAt(t, countyCode, 3), newCountyBoxAt(t, townA, 1)
+	county, a := newCountyBoxAt(t, countyCode, envelope.BaselineLevel), newCountyBoxAt(t, townA, envelope.BaselineLevel)
 	runFor(t, 0, county, a)
 	runFor(t, 8*oneDay, county, a)
 	a.expectPlan(t, a, 0, "older_county "+townA)
@@ -278,31 +298,31 @@ func TestBoxesForAnOlderCountyWaitForIt(t *testing.T) {
 	expectRaise(t, county, a)
 }
 
+// A standalone box writes at the baseline's level as long as it uses nothing of the newest.
+//
 //test:long
-func TestBoxThatRaisedItselfJoinsOnceItsCountyHas(t *testing.T) {
+func TestBoxThatRaisedItselfStillJoinsACountyAtTheBaseline(t *testing.T) {
 	t.Parallel()
-	county, a := upgradedBox(t, countyCode, 3), upgradedBox(t, townA, 3)
+	county, a := upgradedBox(t, countyCode, envelope.BaselineLevel), upgradedBox(t, townA, envelope.BaselineLevel)
 	federate(t, county)
 	if _, err := county.County().PostponeLevel(); err != nil {
 		t.Fatal(err)
 	}
 	runFor(t, 7*oneDay, county, a)
 	expectRaise(t, a)
-	token, err := county.County().Token(townA, time.Hour)
-	if err != nil {
-		t.Fatal(err)
-	}
-	refused(t, "older_county", a.County().Join(t.Context(), token.Token, "", nil))
-	runFor(t, 7*oneDay, county, a)
-	expectRaise(t, county)
+	r := a.report(t, "入网之前")
 	comeIn(t, county, a)
 	converge(t, time.Minute, county, a)
+	everybodyKnows(t, []*domain.Record{r}, county, a)
+	if !atLevel(envelope.BaselineLevel, county, a) {
+		t.Errorf("the county is at level %d and the township at %d", county.Box.Level(), a.Box.Level())
+	}
 }
 
 //test:long
 func TestCountyRaisesItselfOnlyOnWhatItHears(t *testing.T) {
 	t.Parallel()
-	county, a, b := upgradedBox(t, countyCode, 3), upgradedBox(t, townA, 3), upgradedBox(t, townB, 3)
+	county, a, b := upgradedBox(t, countyCode, envelope.BaselineLevel), upgradedBox(t, townA, envelope.BaselineLevel), upgradedBox(t, townB, envelope.BaselineLevel)
 	federate(t, county, a)
 	runFor(t, 2*oneDay, county, a)
 	b.restartAfter(t, 2*oneDay, func() { b.version = "2" })
@@ -318,7 +338,7 @@ func TestCountyRaisesItselfOnlyOnWhatItHears(t *testing.T) {
 	a.expectPlan(t, county, 0, "silent "+townB)
 	b.expectPlan(t, county, 0, "silent "+countyCode)
 
-	b.restartAfter(t, 0, func() { b.leaveEarlierSocket(t) }) // Behind the cut it went back, and was upgraded again.
+	b.restartAfter(t, 0, func() { b.version = "3" }) // Behind the cut it got another release.
 	b.line.set(false)
 	county.expectPlan(t, county, 7*oneDay)
 
@@ -332,12 +352,10 @@ func TestCountyRaisesItselfOnlyOnWhatItHears(t *testing.T) {
 	converge(t, time.Minute, county, a)
 }
 
-// Level 2 has no facts in the journal, so only the boxes' own memory can carry the postponement.
-//
 //test:long
 func TestPostponementOutlivesTheCountysBox(t *testing.T) {
 	t.Parallel()
-	county, a := upgradedBox(t, countyCode, 2), upgradedBox(t, townA, 2)
+	county, a := upgradedBox(t, countyCode, envelope.BaselineLevel), upgradedBox(t, townA, envelope.BaselineLevel)
 	federate(t, county, a)
 	code := printed(t, county)
 	until(t, "the county keeps no keys of its own", county.Box.Custody.Escrowed)

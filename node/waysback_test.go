@@ -18,7 +18,6 @@ import (
 	"time"
 
 	"github.com/fengqiao/fengqiao/backup"
-	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/node"
 	"github.com/fengqiao/fengqiao/node/api"
 	"github.com/fengqiao/fengqiao/node/domain"
@@ -94,7 +93,7 @@ func problemOf(w *httptest.ResponseRecorder) string {
 //test:long
 func TestCountyWithoutRecoveryCode(t *testing.T) {
 	t.Parallel()
-	county, a := newCountyBoxAt(t, countyCode, 2), newCountyBoxAt(t, townA, 2)
+	county, a := newCountyBox(t, countyCode), newCountyBox(t, townA)
 	federate(t, county, a)
 	converge(t, time.Minute, county, a)
 	if !county.warns(t, "county code") || !a.warns(t, "county code") {
@@ -131,7 +130,7 @@ func TestCountyWithoutRecoveryCode(t *testing.T) {
 //test:long
 func TestSheetsArePrintedAfterALoss(t *testing.T) {
 	t.Parallel()
-	county, a := newCountyBoxAt(t, countyCode, 2), newCountyBoxAt(t, townA, 2)
+	county, a := newCountyBox(t, countyCode), newCountyBox(t, townA)
 	founding := api.CountyFounding{Address: freeAddress(t)}
 	if w := county.browser(t, domain.RoleSystemAdmin).do("POST", "/county", founding, nil); w.Code != http.StatusNoContent {
 		t.Fatalf("%d %s", w.Code, w.Body)
@@ -159,7 +158,7 @@ func TestSheetsArePrintedAfterALoss(t *testing.T) {
 func TestOnlyVoterIsRestored(t *testing.T) {
 	t.Parallel()
 	ctx := t.Context()
-	county, a := newCountyBoxAt(t, countyCode, 2), newCountyBoxAt(t, townA, 2)
+	county, a := newCountyBox(t, countyCode), newCountyBox(t, townA)
 	federate(t, county, a)
 	sheet, err := county.Box.NewSheet(ctx)
 	if err != nil {
@@ -306,7 +305,7 @@ func TestGuestsDoNotGovernTheHost(t *testing.T) {
 // TestCommandOnAStoppedBoxDialsNobody: the window and the time server are the test's own sockets.
 func TestCommandOnAStoppedBoxDialsNobody(t *testing.T) {
 	t.Parallel()
-	b, w := newCountyBoxAt(t, townA, envelope.Level), &publicWindow{dir: t.TempDir()}
+	b, w := newCountyBox(t, townA), &publicWindow{dir: t.TempDir()}
 	w.start(t)
 	w.connect(t, b)
 	b.stop(t)

@@ -66,9 +66,7 @@ type Session struct {
 	// Seal is the person's own key, in hexadecimal, for what pages leave in a
 	// browser that others use too; a locked session does not tell it.
 	Seal string `json:"seal,omitempty"`
-	// SealTagged is always true. Pages of c2a23a44 seal with an authentication tag only if it is.
-	SealTagged bool `json:"seal_tagged,omitempty"`
-	Box        Box  `json:"box"`
+	Box  Box    `json:"box"`
 	// SecondFactorDue is what the person must do before anything else: "enrol" to set up a second factor, or "codes"
 	// to take new recovery codes.
 	SecondFactorDue string `json:"second_factor_due,omitempty"`

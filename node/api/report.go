@@ -44,7 +44,6 @@ type Report struct {
 
 	MayBegin bool `json:"may_begin,omitempty"` // the period is over and nobody writes its report yet
 
-	AwaitsLevel bool `json:"awaits_level,omitempty"` // it is longer than a month, and can be written only from rules level 4
 }
 
 // Prevention is when and where disputes came up, by events.

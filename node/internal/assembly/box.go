@@ -78,6 +78,9 @@ func start(b *Box) (*Box, error) {
 	if err := b.settle(context.Background()); err != nil {
 		return nil, errors.Join(err, b.Ledger.Close())
 	}
+	if err := b.moveFacts(context.Background()); err != nil { // Jobs read them from their first run on.
+		b.Ledger.Log.Warn("facts of an earlier release are moved later", "err", err)
+	}
 	b.Ledger.Added.Jobs.Start(b.Ledger.Lifecycle.Closing)
 	return b, nil
 }

@@ -32,44 +32,53 @@ func factsOf(t *testing.T, set *facts.Set, tenant, prefix string) string {
 	return strings.Join(out, " ")
 }
 
-func TestFactsMoveIntoTheJournalWithTheLevel(t *testing.T) {
+// keepLocally stores a fact as earlier releases did below rules level 3.
+func keepLocally(t *testing.T, b *testBox, set, key, value string) {
+	t.Helper()
+	fixture.Must(t, b.Ledger.Local.Put("facts", []byte(set+"\x00"+township+"\x00"+key), []byte(value), time.Time{}))
+}
+
+func TestFactsOfEarlierReleasesMoveIntoTheJournal(t *testing.T) {
 	t.Parallel()
 	b, ctx := newTestBoxAt(t, 2), t.Context()
 	set := facts.New(b.Ledger, "test", nil)
+	unknown := errors.New("the tenant cannot be told")
 	old := facts.New(b.Ledger, "old", &facts.Legacy{Bucket: bucketOld, Prefix: "p/", Tenant: func(key string) (string, error) {
-		return map[string]string{"sent": township}[key], nil
+		return map[string]string{"sent": township}[key], unknown
 	}})
-	_, before := b.Ledger.LastWrite()
-	fixture.Must(t, set.PutAll(ctx, township, []facts.Entry{{Key: "a1", Value: 1}, {Key: "a2", Value: 2}, {Key: "a3", Value: 3}}))
-	fixture.Must(t, errors.Join(old.Put(ctx, township, "sent", 7), b.Ledger.Local.Put("old", []byte("p/queue"), []byte("8"), time.Time{})))
-	fixture.Must(t, errors.Join(set.Move(ctx), old.Move(ctx)))
-	if raw, _, err := b.Ledger.Local.Get("old", []byte("p/sent")); string(raw) != "7" || err != nil {
-		t.Errorf("the earlier release reads %q, %v", raw, err)
+	for _, key := range []string{"1", "2", "3"} {
+		keepLocally(t, b, "test", "a"+key, key)
 	}
-	if _, after := b.Ledger.LastWrite(); after != before || b.Custody.NeededLevel() != 2 {
-		t.Fatalf("%d operations were written at level 2, and level %d is needed", after-before, b.Custody.NeededLevel())
+	for key, value := range map[string]string{"p/sent": "7", "p/queue": "8"} {
+		fixture.Must(t, b.Ledger.Local.Put("old", []byte(key), []byte(value), time.Time{}))
 	}
+	fixture.Must(t, set.Put(ctx, township, "a1", 10))
 
-	fixture.Must(t, b.Matters.RaiseLevel(ctx, domain.LevelFacts))
-	fixture.Must(t, errors.Join(set.Put(ctx, township, "a1", 10), set.Delete(ctx, township, "a2"), set.Put(ctx, township, "b", true)))
-	const want = "a1=10 a3=3"
-	if got := factsOf(t, set, township, "a"); got != want {
-		t.Errorf("before the move: %s", got)
+	if err := b.moveFacts(ctx); !errors.Is(err, unknown) {
+		t.Errorf("the move ends with %v", err)
 	}
-	fixture.Must(t, errors.Join(set.Move(ctx), old.Move(ctx)))
+	if found, err := old.Get(township, "sent", nil); !errors.Is(err, unknown) {
+		t.Errorf("a fact that could not be moved reads as %t, %v", found, err)
+	}
+	unknown = nil
+	fixture.Must(t, errors.Join(b.moveFacts(ctx), set.Delete(ctx, township, "a2")))
 	if rows, err := b.Ledger.Local.Scan("old", nil, 9); len(rows) != 1 || string(rows[0].Key) != "p/queue" || err != nil {
 		t.Errorf("local.db still has %q, %v", rows, err)
 	}
+	var sent int
+	if found, err := old.Get(township, "sent", &sent); !found || sent != 7 || err != nil {
+		t.Errorf("the legacy row: %t, %d, %v", found, sent, err)
+	}
+
+	keepLocally(t, b, "modules", "k", "1") // A start moves it before anything reads it.
 	b.close()
 	fixture.Must(t, ledger.DropStore(b.dir))
 	b.open()
-	set = facts.New(b.Ledger, "test", nil)
-	if got := factsOf(t, set, township, "a"); got != want || b.Custody.NeededLevel() != domain.LevelFacts {
-		t.Errorf("from the journal: %s, level %d is needed", got, b.Custody.NeededLevel())
+	if got := factsOf(t, facts.New(b.Ledger, "test", nil), township, "a"); got != "a1=10 a3=3" {
+		t.Errorf("from the journal: %s", got)
 	}
-	var sent int
-	if found, err := facts.New(b.Ledger, "old", nil).Get(township, "sent", &sent); !found || sent != 7 || err != nil {
-		t.Errorf("the legacy row: %t, %d, %v", found, sent, err)
+	if got := factsOf(t, facts.New(b.Ledger, "modules", nil), township, "k"); got != "k=1" {
+		t.Errorf("after a start: %s", got)
 	}
 	b.check()
 }
@@ -145,7 +154,9 @@ func TestStoredSampleOfFacts(t *testing.T) {
 	t.Parallel()
 	b := newTestBoxAt(t, 2)
 	fixture.Must(t, b.Ledger.Local.Put("facts", []byte("sample\x00"+township+"\x00k"), []byte(`{"at":1}`), time.Time{}))
-	if got := factsOf(t, facts.New(b.Ledger, "sample", nil), township, ""); got != `k={"at":1}` {
+	set := facts.New(b.Ledger, "sample", nil)
+	fixture.Must(t, b.moveFacts(t.Context()))
+	if got := factsOf(t, set, township, ""); got != `k={"at":1}` {
 		t.Errorf("local.db: %s", got)
 	}
 	raw, err := hex.DecodeString(storedFact)

@@ -16,10 +16,7 @@ func (b *Box) Organisation() string                                { return b.Le
 func (b *Box) Record(id envelope.RecordID) (*domain.Record, error) { return b.Ledger.Record(id) }
 func (b *Box) Technician() policy.Caller                           { return b.Matters.Technician() }
 func (b *Box) Supervise(ctx context.Context) error                 { return b.Matters.IssueDueCards(ctx) }
-func (b *Box) RaiseLevel(ctx context.Context, level uint16) error {
-	return b.Matters.RaiseLevel(ctx, level)
-}
-func (b *Box) Alarms(c policy.Caller) (api.AlarmList, error) { return b.Views.Alarms(c) }
+func (b *Box) Alarms(c policy.Caller) (api.AlarmList, error)       { return b.Views.Alarms(c) }
 
 func (b *Box) View(c policy.Caller, id envelope.RecordID) (api.Record, error) {
 	return b.Views.Page(c, id)

@@ -38,11 +38,23 @@ func (b *Box) SetupCode() string {
 // What a crash left half way is taken up by the next call; nobody can sign
 // in before the end.
 func (b *Box) Found(ctx context.Context, f policy.Founding) ([]string, error) {
-	return b.found(ctx, f, false)
+	return b.FoundAt(ctx, f, firstLevel(f))
+}
+
+// FoundAt is Found at a given rules level. Tests make the data of earlier releases with it.
+func (b *Box) FoundAt(ctx context.Context, f policy.Founding, level uint16) ([]string, error) {
+	return b.found(ctx, f, level, false)
+}
+
+func firstLevel(f policy.Founding) uint16 {
+	if f.OlderCounty {
+		return envelope.BaselineLevel
+	}
+	return envelope.Level
 }
 
 // found is Found, which with holidays also stores the years that ship with the release.
-func (b *Box) found(ctx context.Context, f policy.Founding, holidays bool) ([]string, error) {
+func (b *Box) found(ctx context.Context, f policy.Founding, level uint16, holidays bool) ([]string, error) {
 	b.Matters.FoundMu.Lock()
 	defer b.Matters.FoundMu.Unlock()
 	if !b.Ledger.SetupNeeded() {
@@ -68,10 +80,8 @@ func (b *Box) found(ctx context.Context, f policy.Founding, holidays bool) ([]st
 	if err := b.takeSeat(f); err != nil {
 		return nil, err
 	}
-	if !f.OlderCounty {
-		if err := b.Custody.SaveLevel(envelope.Level); err != nil {
-			return nil, err
-		}
+	if err := b.Ledger.BeginLevel(level); err != nil {
+		return nil, err
 	}
 	if err := b.Matters.AdoptDefinitions(ctx); err != nil {
 		return nil, err
@@ -180,11 +190,7 @@ func (b *Box) checkAdmins(wrong *errs.InputError, f policy.Founding) {
 	}
 	sole := len(f.Admins) == 1 && domain.IsSoleAdmin(f.Admins[0].Grants)
 	three := len(f.Admins) == 3 && !slices.ContainsFunc(domain.AdminRoles(), func(role string) bool { return have[role] != 1 })
-	switch {
-	case sole && f.OlderCounty:
-		wrong.Add("admins", "newer_rules", "县里启用新一级规则之前，本机须由三名管理员管理",
-			"Until the county has the newer rules in force, this box needs three administrators.")
-	case !sole && !three:
+	if !sole && !three {
 		wrong.Add("admins", "three_admins", "系统、安全、审计三名管理员各设一人，或由一人全部兼任",
 			"Name one system, one security and one audit administrator, or a sole administrator.")
 	}

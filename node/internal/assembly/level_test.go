@@ -128,7 +128,7 @@ func TestNewBoxForAnOlderCounty(t *testing.T) {
 	if err := ledger.Init(b.dir); err != nil {
 		t.Fatal(err)
 	}
-	b.openAs(ledger.Options{Kinds: releaseWithLevel(t, "event")})
+	b.open()
 	t.Cleanup(b.close)
 	f := policy.Founding{Code: b.SetupCode(), Organisation: township, Name: "枫桥镇", CountyName: "诸暨市", Recipient: "age1test", OlderCounty: true}
 	for _, role := range []string{domain.RoleSystemAdmin, domain.RoleSecurityAdmin, domain.RoleAuditAdmin} {
@@ -145,7 +145,7 @@ func TestNewBoxForAnOlderCounty(t *testing.T) {
 	if _, err := b.Found(context.Background(), f); err != nil {
 		t.Fatal(err)
 	}
-	if b.Ledger.Level() != 1 || b.Custody.NeededLevel() != 1 {
+	if b.Ledger.Level() != envelope.BaselineLevel || b.Custody.NeededLevel() != envelope.BaselineLevel {
 		t.Errorf("level %d, needed %d", b.Ledger.Level(), b.Custody.NeededLevel())
 	}
 }

@@ -25,6 +25,7 @@ type migration struct {
 func (b *Box) migrations() []migration {
 	return []migration{
 		{"store_copy", b.removeStoreCopy},                      // left by 1f844c2 and de1ca4a5
+		{"facts", b.moveFacts},                                 // in local.db below rules level 3
 		{"warning_states", b.Features.Sensors.MigrateWarnings}, // lacking in 35a668dc
 		{"lost_units", b.Ledger.RegainUnits},                   // refused by counties up to 35a668dc
 		{"indexes", b.Lookup.RebuildStaleLists},                // of any release with other versions of ledger.Lists
@@ -35,6 +36,13 @@ func (b *Box) migrations() []migration {
 // removeStoreCopy removes the copy of the store that a killed check has left behind.
 func (b *Box) removeStoreCopy(context.Context) error {
 	return files.Removed(filepath.Join(b.Ledger.Opts.Dir, "store.db.check"))
+}
+
+func (b *Box) moveFacts(ctx context.Context) (failed error) {
+	for _, move := range b.Ledger.Added.FactMoves {
+		failed = errors.Join(failed, move(ctx))
+	}
+	return failed
 }
 
 // migrate is the job that runs the list. A migration that fails holds up no other.

@@ -105,7 +105,7 @@ func (b *Box) FoundFrom(ctx context.Context, in api.SetupInput) (api.Sheet, erro
 		f.Admins = append(f.Admins, policy.NewAccount{Username: a.Username, Name: a.Name, Password: a.Password, Grants: grants})
 	}
 	// The box that stores a year first maintains it for the whole county, so a township leaves that to a county that exists.
-	codes, err := b.found(ctx, f, len(in.Organisation) == countyDigits || !in.Joining && !in.OlderCounty)
+	codes, err := b.found(ctx, f, firstLevel(f), len(in.Organisation) == countyDigits || !in.Joining && !in.OlderCounty)
 	if err != nil {
 		return api.Sheet{}, err
 	}

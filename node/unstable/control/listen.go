@@ -8,7 +8,6 @@ import (
 	"os"
 	"path/filepath"
 	"syscall"
-	"time"
 )
 
 // socketName is the door's file in the data directory.
@@ -35,7 +34,6 @@ func at(dir string, f func(path string) error) error {
 // Listen opens the door of the box in dir, which this process must hold
 // open: a socket that an earlier process left behind is replaced.
 func Listen(dir string) (net.Listener, error) {
-	earlier := leftByEarlierRelease(dir)
 	if err := os.Remove(filepath.Join(dir, socketName)); err != nil && !errors.Is(err, fs.ErrNotExist) {
 		return nil, err
 	}
@@ -50,33 +48,7 @@ func Listen(dir string) (net.Listener, error) {
 		return nil, err
 	}
 	l.(*net.UnixListener).SetUnlinkOnClose(false) // its path may be a borrowed one
-	if !earlier {                                 // Otherwise the trace stays for AfterEarlierRelease.
-		if err := os.Chtimes(filepath.Join(dir, socketName), socketTime, socketTime); err != nil {
-			return nil, errors.Join(err, l.Close())
-		}
-	}
 	return listener{l}, nil
-}
-
-// socketTime is the modification time that Listen gives the socket. Releases up to c2a23a44 do not note that they have
-// run, but each of their starts leaves a socket with the time of day.
-var socketTime = time.Date(2001, time.January, 1, 0, 0, 0, 0, time.UTC)
-
-func leftByEarlierRelease(dir string) bool {
-	info, err := os.Lstat(filepath.Join(dir, socketName))
-	return err == nil && info.ModTime().Year() > 2010
-}
-
-// AfterEarlierRelease calls do if a release up to c2a23a44 has opened the box in dir since the last call.
-// This process must hold the box open, and not listen yet.
-func AfterEarlierRelease(dir string, do func(dir string) error) error {
-	if !leftByEarlierRelease(dir) {
-		return nil
-	}
-	if err := do(dir); err != nil {
-		return err
-	}
-	return os.Remove(filepath.Join(dir, socketName))
 }
 
 // listener lets in root and the box's own user alone.

@@ -30,8 +30,10 @@ type Running struct {
 	Beat     uint64 `json:"beat"`     // differs with every write
 	Ready    bool   `json:"ready"`    // /readyz answers 200
 	Linked   bool   `json:"linked"`   // another box of the county is in reach
-	Level    uint16 `json:"level"`    // the highest rules level that was in force
+	Level    uint16 `json:"level"`    // the highest rules level that was in force, unless that is within ReadBefore
 	Backup   int64  `json:"backup"`   // the newest one, in Unix milliseconds
+	// ReadBefore is a rules level that the previous program is known to read. Only the service uses it.
+	ReadBefore uint16 `json:"read_before,omitempty"`
 }
 
 var errNotPlain = errors.New("not a plain file of the service")

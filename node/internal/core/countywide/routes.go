@@ -3,7 +3,6 @@ package countywide
 import (
 	"errors"
 
-	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/core/audit"
 	"github.com/fengqiao/fengqiao/node/internal/core/route"
 	"github.com/fengqiao/fengqiao/node/internal/lib/errs"
@@ -96,11 +95,9 @@ func (s *Setting) put(c *route.Call, in CountySwitch) (CountySetting, error) {
 		return now, err
 	}
 	entry := audit.Entry{Object: s.def.Name, Result: "ok", Address: c.Address()}
-	switch waits := s.of.box.Policy.Load().NeedLevel(domain.LevelFacts); {
+	switch {
 	case now.Place == "alone":
 		err = errs.Wrong("", "no_county", "本机未加入县级联网", "This box is in no county.")
-	case waits != nil:
-		err = waits
 	case now.Place == "county":
 		entry.Action = map[bool]string{true: "county_setting_offer", false: "county_setting_withdraw"}[in.On]
 		err = s.publish(c.Context, &in.On)

@@ -70,10 +70,11 @@ func PerBatch(wait func(context.Context)) func(context.Context) {
 	}
 }
 
-// renewed are the kinds whose open matters move to the version in force, once that has at least the given level.
-var renewed = map[string]uint16{
-	records.KindPetition: 1, records.KindEvent: 4, "hazard": 4, "errand": 4, "legal_aid": 4, records.KindMediation: 4,
-}
+// renewed are the kinds whose open matters move to the version in force.
+var renewed = []string{records.KindPetition, records.KindEvent, "hazard", "errand", "legal_aid", records.KindMediation}
+
+// levelRenewed is the level from which versions of these kinds were made to take over open matters.
+const levelRenewed = 4
 
 // MigrateRecords moves open matters to the kinds in force, and recomputes their deadlines.
 func (b *Custody) MigrateRecords(ctx context.Context) error {
@@ -87,9 +88,9 @@ func (b *Custody) MigrateRecords(ctx context.Context) error {
 // be opened again.
 func (b *Custody) renewOpen(ctx context.Context) (failed error) {
 	p, yield := b.Ledger.Policy.Load(), PerBatch(b.Ledger.Yield)
-	for kind, level := range renewed {
+	for _, kind := range renewed {
 		now, _, ok := p.Kind(kind)
-		if !ok || now.Level < level {
+		if !ok || now.Level < levelRenewed && kind != records.KindPetition {
 			continue
 		}
 		stays := map[envelope.DefinitionRef]bool{} // Deadlines that the office sets are for new matters.
@@ -117,8 +118,7 @@ func (b *Custody) renewOpen(ctx context.Context) (failed error) {
 	return failed
 }
 
-// renews reports whether a matter moves: before newer rules are in force only one
-// that needs a step which its own version lacks. Earlier accusations ask for more,
+// renews reports whether a matter moves. Earlier accusations ask for more,
 // see restateAccusations; what people closed stays as it was.
 func (b *Custody) renews(p *policy.Policy, now *domain.Definition, r *domain.Record) bool {
 	old, known := p.Definition(r.Definition)
@@ -130,10 +130,7 @@ func (b *Custody) renews(p *policy.Policy, now *domain.Definition, r *domain.Rec
 		// A step would void an acceptance of the offer that is on its way. Texts from before level 3 were not written for outsiders.
 		return records.IsOpen(old, r) && r.Offer == nil && (old.Level > domain.LevelWords || now.ID == records.KindEvent && !r.Has("receipt"))
 	}
-	if !records.IsOpen(old, r) {
-		return r.Text("close_reason") == "no_review" // somebody may have asked in time all the same
-	}
-	return b.Ledger.Level() >= domain.LevelWords || policy.Unserved(now, r)
+	return records.IsOpen(old, r) || r.Text("close_reason") == "no_review" // Somebody may have asked in time all the same.
 }
 
 func (b *Custody) renew(ctx context.Context, now *domain.Definition, id envelope.RecordID) error {

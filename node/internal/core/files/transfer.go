@@ -433,6 +433,6 @@ func MayDeclareLost(p *policy.Policy, c policy.Caller, r *domain.Record) bool {
 	def, ok := p.Definition(r.Definition)
 	return ok && slices.ContainsFunc(c.Grants, func(g domain.Grant) bool {
 		a := envelope.Actor{User: c.User, Organisation: g.Organisation, Role: g.Role}
-		return p.Granted(a) && domain.MayDeclareLostAt(p.Box.Level(def), p, a, def, r)
+		return p.Granted(a) && domain.MayDeclareLostAt(envelope.Level, p, a, def, r)
 	})
 }

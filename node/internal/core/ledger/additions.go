@@ -1,6 +1,8 @@
 package ledger
 
 import (
+	"context"
+
 	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/core/health"
@@ -22,6 +24,8 @@ type additions struct {
 	Health  []func() []health.Check                                                     // what people should know of the box
 
 	Names func(def *domain.Definition, r *domain.Record, user envelope.RecordID) bool // see policy.PolicyBase
+
+	FactMoves []func(context.Context) error // one for each set of facts; see facts/move.go
 }
 
 // Lists are what records feed for one part, at the box of a tenant.

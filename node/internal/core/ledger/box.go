@@ -208,7 +208,7 @@ func (b *Ledger) loadPolicies() error {
 
 // policyBase is what stays the same while the box lives alone, or federated.
 func (b *Ledger) policyBase() *policy.PolicyBase {
-	base := &policy.PolicyBase{Embedded: b.Kinds.Embedded, Origin: b.ID.Origin(), Level: b.levelFor, Newest: b.Level,
+	base := &policy.PolicyBase{Embedded: b.Kinds.Embedded, Origin: b.ID.Origin(), Level: b.Level,
 		Attended: b.attended}
 	base.Names = func(def *domain.Definition, r *domain.Record, user envelope.RecordID) bool {
 		return b.Added.Names(def, r, user)

@@ -273,6 +273,9 @@ func (t *orderTurn) judge(e *envelope.Entry) (*judgement, error) {
 	return j, nil
 }
 
+// levelLoneUnmerge is the level from which a county lets a duplicate leave an erased matter, which cannot take its half of the step.
+const levelLoneUnmerge = 4
+
 func (t *orderTurn) operation(e *envelope.Entry) error {
 	j, err := t.judge(e)
 	if err != nil {

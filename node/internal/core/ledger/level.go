@@ -1,20 +1,17 @@
 package ledger
 
 import (
-	"slices"
 	"strconv"
 
 	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/node/domain"
-	"github.com/fengqiao/fengqiao/node/internal/core/records"
+	"github.com/fengqiao/fengqiao/node/internal/core/policy"
 	"github.com/fengqiao/fengqiao/node/internal/lib/errs"
 )
 
-// The level in force says by which rules everybody who reads an operation can
-// judge it. What a release brings beyond that stays in the release: kinds
-// wait, and operations are written as the older one would. So an upgrade can
-// be taken back until the next level comes into force, and boxes of
-// two releases live in one county.
+// The rules level in force says by which rules everybody who reads an operation can judge it. Until a release's own level is in
+// force, its kinds wait and its operations are those of the previous release. So an upgrade can be taken back, and boxes of two
+// releases share a county.
 
 // ExtraLevel is where a box that lives alone keeps its level.
 const ExtraLevel = "level"
@@ -36,6 +33,35 @@ func (b *Ledger) Level() uint16 {
 		return max((*of)(), level)
 	}
 	return level
+}
+
+// NextLevel returns the level that comes into force next, or 0 if the newest is in force. The baseline's comes first and by
+// itself, so that the upgrade can still be taken back.
+func (b *Ledger) NextLevel() uint16 {
+	switch level := b.Level(); {
+	case level < envelope.BaselineLevel:
+		return envelope.BaselineLevel
+	case level < envelope.Level:
+		return envelope.Level
+	}
+	return 0
+}
+
+// extraHeld is where a box that was set up to share a county with the previous release keeps the level at which it waits.
+const extraHeld = "level_held"
+
+// BeginLevel gives a new box its first level. Below the newest, it waits for its county.
+func (b *Ledger) BeginLevel(level uint16) error {
+	extra := map[string]string{ExtraLevel: strconv.Itoa(int(level)), extraHeld: ""}
+	if level < envelope.Level {
+		extra[extraHeld] = extra[ExtraLevel]
+	}
+	return b.ID.SetExtra(extra)
+}
+
+// AwaitsOlderCounty reports whether the box is still at the level that it was given for such a county.
+func (b *Ledger) AwaitsOlderCounty() bool {
+	return b.ID.Extra(extraHeld) == strconv.Itoa(int(b.Level()))
 }
 
 // extraJoined is where the box keeps the level that its county had when it joined.
@@ -74,88 +100,36 @@ func (b *Ledger) speak(level uint16) error {
 	return b.ID.SetExtra(map[string]string{extraSpoken: strconv.Itoa(int(level))})
 }
 
-// levelOf is the level of an operation on a record that follows a definition.
-func (t *Turn) levelOf(ref envelope.DefinitionRef) uint16 {
-	def, ok := t.Policy().Definition(ref)
-	if !ok {
-		def = &domain.Definition{}
+// levelTo returns the level at which an operation is written. In a county that is the level in force. A standalone box goes
+// beyond the baseline only for a kind or step that needs it, so that it can still join a county of the previous release.
+//
+// A fact is written even below the level that brought facts, since alarms depend on them. The county then takes none of this
+// box's later work until it has been raised, as if the line were cut.
+func (t *Turn) levelTo(op *envelope.Operation) uint16 {
+	inForce, p := t.Box.Level(), t.Policy()
+	level := inForce
+	if !t.Box.InCounty() {
+		level = min(inForce, envelope.BaselineLevel)
 	}
-	return t.Box.levelFor(def)
-}
-
-// levelTo is the level at which an operation is written on a record: that of its
-// kind, or where its rules forbid the step and newer ones in force do not, theirs.
-func (t *Turn) levelTo(op *envelope.Operation, r *domain.Record) uint16 {
-	level, p := t.levelOf(op.Definition), t.Policy()
 	def, known := p.Definition(op.Definition)
-	if known && def.Family == domain.FamilyAccount && t.Box.Level() >= domain.LevelSoleAdmin && concernsSoleAdmin(op, r) {
-		return max(level, domain.LevelSoleAdmin)
-	}
-	if op.Open[domain.InShift] != nil && t.Box.Level() >= domain.LevelShiftDesk {
-		return max(level, domain.LevelShiftDesk)
-	}
-	if (domain.IsUnitAnswer(op.Actor) || records.FullValue(op.Sealed, domain.InSigner) != nil) && t.Box.Level() >= domain.LevelUnitAnswers {
-		return max(level, domain.LevelUnitAnswers)
-	}
-	if r == nil || !known {
-		return level
-	}
-	step, ok := p.StepNamed(def, op.Step)
-	switch {
-	case !ok:
-		return level
-	case step.Effect == domain.WithdrawEntry && t.Box.Level() >= domain.LevelWithdraw:
-		return max(level, domain.LevelWithdraw)
-	case r.Merged() && domain.ServesErasure(step, op.Open) && t.Box.Level() >= domain.LevelEraseMerged:
-		return max(level, domain.LevelEraseMerged)
-	case step.Effect == domain.UnmergeChild && !domain.StepFits(def, step, r) && t.Box.Level() >= domain.LevelUnmergeClosed:
-		return max(level, domain.LevelUnmergeClosed)
-	case op.Step == domain.StepTakeBack && op.Actor.Role == domain.RoleBox && t.Box.Level() >= domain.LevelBoxTakesBack:
-		return max(level, domain.LevelBoxTakesBack)
-	case domain.BoxCopies(t.Box.Level(), op.Actor.Role, step):
-		return max(level, domain.LevelBoxCopies)
-	case level >= domain.LevelWords || t.Box.Level() < domain.LevelWords || domain.MayStepAt(level, p, op.Actor, def, step, r):
-		return level
-	}
-	return domain.LevelWords
-}
-
-// concernsSoleAdmin reports whether an operation makes a sole administrator or is on the account of one, as a restatement may be.
-func concernsSoleAdmin(op *envelope.Operation, r *domain.Record) bool {
-	grants, given := domain.ParseGrants(op.Open[domain.FieldGrants])
-	if !given && r != nil {
-		grants, _ = domain.ParseGrants(r.Open[domain.FieldGrants])
-	}
-	return domain.IsSoleAdmin(grants)
-}
-
-// levelFor is the level of operations on records of a kind: in a county that in
-// force there, so that its newest rules hold for them. A box alone is judged by
-// nobody else yet and writes at the least that the kind needs, so that any county
-// can take it.
-func (b *Ledger) levelFor(def *domain.Definition) uint16 {
-	if !b.InCounty() {
-		return max(FirstLevel, def.Level)
-	}
-	return max(b.Level(), def.Level)
-}
-
-// levelLoneUnmerge is the level from which a county lets a duplicate leave an erased matter, which cannot take its half of the step.
-const levelLoneUnmerge = 4
-
-// MayReleaseDuplicates refuses while the rules level does not let a duplicate leave a matter that was erased or has ended.
-func (b *Ledger) MayReleaseDuplicates(lead *domain.Record) error {
-	p := b.Policy.Load()
-	def, known := p.Definition(lead.Definition)
 	if !known {
-		return errs.ErrUnknownKind
+		return level
 	}
-	ended := func(s domain.Step) bool { return s.Effect == domain.UnmergeChild && !domain.StepFits(def, &s, lead) }
-	switch {
-	case lead.Erased && b.InCounty():
-		return p.NeedLevel(levelLoneUnmerge)
-	case !lead.Erased && slices.ContainsFunc(def.Steps, ended):
-		return p.NeedLevel(domain.LevelUnmergeClosed)
+	if step, known := p.StepNamed(def, op.Step); known {
+		level = max(level, min(step.Level, inForce))
 	}
-	return nil
+	return max(level, def.Level)
+}
+
+// Refusal returns the error for an operation that the fold did not apply. It is the one gate for rules levels: what the newest
+// rules would apply waits for them.
+func (t *Turn) Refusal(before *domain.Record, op *envelope.Operation, rules domain.Rules, v envelope.Verdict) error {
+	if t.Box.Level() < envelope.Level && !domain.IsRestatement(op) {
+		newest := *op
+		newest.Level = envelope.Level
+		if _, then := domain.Fold(before, &newest, rules); then.Code == envelope.Applied {
+			return policy.ErrNewerRules()
+		}
+	}
+	return &errs.Refusal{Verdict: v, Record: before}
 }

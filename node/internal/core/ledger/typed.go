@@ -25,11 +25,9 @@ import (
 // The audit log is never erased, and it is copied to the county and to a syslog server. A reason that somebody types may name
 // a person, so it is sealed under the organisation's key. Earlier releases wrote it in clear.
 //
-// From levelOwnReasonKeys that key is combined with a secret of the entry's own, which erasing destroys. The entry and its copies
+// That key is combined with a secret of the entry's own, which erasing destroys. The entry and its copies
 // stay as they are, so the chain holds. An older reason has no such secret: once it is erased, the box no longer gives it out.
 const (
-	levelOwnReasonKeys = 5
-
 	detailRecord = "record" // the matter for whose sake something else was looked at
 	detailReason = "reason"
 	detailSealed = "sealed" // the key's version, a colon, and the sealed TypedText in base64
@@ -100,16 +98,11 @@ func (b *Ledger) sealTyped(e audit.Entry) (audit.Entry, error) {
 	if err != nil {
 		return e, err
 	}
-	var secret string
-	if b.Level() >= levelOwnReasonKeys {
-		secret = rand.Text()
-	}
+	secret := rand.Text()
 	newest, _ := b.ID.Keys(b.Organisation())
 	key, _ := b.typedKey(newest.Version, secret)
 	sealed := base64.StdEncoding.EncodeToString(seal.Seal(key, plain, []byte(e.Action)))
-	if e = withDetail(e, detailSealed, fmt.Sprintf("%d:%s", newest.Version, sealed)); secret == "" {
-		return e, nil
-	}
+	e = withDetail(e, detailSealed, fmt.Sprintf("%d:%s", newest.Version, sealed))
 	return e, diskspace.AsFull(b.KV.Put(bucketReasons, reasonID(e), []byte(secret), time.Time{}))
 }
 

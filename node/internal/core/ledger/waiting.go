@@ -211,7 +211,7 @@ func (b *Ledger) DeclareOpLost(ctx context.Context, c policy.Caller, id envelope
 		def, _ := t.Policy().Definition(r.Definition)
 		for _, g := range c.Grants {
 			a := envelope.Actor{User: c.User, Organisation: g.Organisation, Role: g.Role}
-			if !t.Policy().Granted(a) || !domain.MayDeclareLostAt(t.Policy().Box.Level(def), t.Policy(), a, def, r) {
+			if !t.Policy().Granted(a) || !domain.MayDeclareLostAt(envelope.Level, t.Policy(), a, def, r) {
 				continue
 			}
 			_, err := t.Stage(&envelope.Operation{Record: id, Class: envelope.ClassB, Step: domain.StepLost, Definition: r.Definition,

@@ -388,7 +388,7 @@ func (t *Turn) Stage(op *envelope.Operation, frames []*envelope.KeyFrame) (*doma
 		return nil, err
 	}
 	if v.Code != envelope.Applied {
-		return nil, &errs.Refusal{Verdict: v, Record: before}
+		return nil, t.Refusal(before, op, t.Policy(), v)
 	}
 	if !domain.IsRestatement(op) { // It repeats what the guards have let through.
 		for _, guard := range t.Box.Added.Guards {
@@ -436,7 +436,7 @@ func (t *Turn) Stage(op *envelope.Operation, frames []*envelope.KeyFrame) (*doma
 
 // Place fills what the writer alone knows: identity, chain, custody, time.
 func (t *Turn) Place(op *envelope.Operation, before *domain.Record) {
-	op.Format, op.Level = envelope.Format, t.levelTo(op, before)
+	op.Format, op.Level = envelope.Format, t.levelTo(op)
 	op.Origin, op.Incarnation = t.Box.ID.Origin(), t.Box.ID.Incarnation()
 	op.Seq, op.Prev = t.head.Seq+1, t.head.Hash
 	if op.Seq == 1 {

@@ -87,6 +87,9 @@ func (b *Matters) authoriseStep(q Request) (*Draft, error) {
 func (b *Matters) creation(c policy.Caller, id envelope.RecordID, kind, step string, in Input) (*Draft, error) {
 	def, ref, ok := b.Ledger.Policy.Load().Kind(kind)
 	if !ok {
+		if _, waits := b.Ledger.Kinds.Embedded.Kind(kind); waits {
+			return nil, policy.ErrNewerRules()
+		}
 		return nil, errs.ErrUnknownKind
 	}
 	first, ok := CreateStep(def, step)

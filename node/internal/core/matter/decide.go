@@ -180,9 +180,10 @@ func (t *Turn) decision(d *Draft) (*envelope.Decision, error) {
 	maps.Copy(op.Open, d.Values.Open)
 	t.Place(op, r)
 	op.Seq, op.Prev, op.Continues = 0, envelope.Hash{}, nil
-	after, v := domain.Fold(r, op, policy.Decided{Policy: t.Policy(), Author: op.Origin})
+	rules := policy.Decided{Policy: t.Policy(), Author: op.Origin}
+	after, v := domain.Fold(r, op, rules)
 	if v.Code != envelope.Applied {
-		return nil, Explain(&errs.Refusal{Verdict: v, Record: r}, d, op)
+		return nil, Explain(t.Refusal(r, op, rules, v), d, op)
 	}
 	if d.Step.Effect == domain.Recall {
 		if err := t.guardAccused(actor, r, after); err != nil {

@@ -108,5 +108,5 @@ func (b *Matters) planSecondConsent(_ context.Context, q Request) (plan Plan, er
 		domain.InTargets:  []string{c.User.String(), p.OfficeOf(c, r)},
 	}}
 	entry := audit.Entry{Action: records.ErasingAgreed, ObjectKind: def.ID, Object: r.ID.String(), Reason: records.Text(reason), Result: "ok"}
-	return Plan{Drafts: []*Draft{d}, Audit: &entry}, mayEraseMerged(p, r)
+	return Plan{Drafts: []*Draft{d}, Audit: &entry}, nil
 }

@@ -6,7 +6,6 @@ import (
 
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/core/health"
-	"github.com/fengqiao/fengqiao/node/internal/core/policy"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
 	"github.com/fengqiao/fengqiao/node/internal/lib/errs"
 )
@@ -38,9 +37,6 @@ func (b *Matters) ErasingHeld(r *domain.Record, c records.Consent) (why domain.T
 	case err != nil || c.Agreed == nil:
 	case records.IsOpen(def, lead):
 		why = health.Say("它并入的那一件又在办理，办结后才清除", "It is erased once the matter that it was merged into is closed again.")
-	case mayEraseMerged(p, r) != nil:
-		why = health.Say("归并件要等新一级规则启用后才清除，启用时间见“县级联网”页",
-			"A merged matter is erased once the newer rules are in force. The page County says when.")
 	case c.Agreed.Op.Origin == b.Ledger.ID.Origin() && c.Agreed.Op.Incarnation == b.Ledger.ID.Incarnation():
 		// This box has run since the consent, so it knows if somebody here stopped the erasure.
 	case b.Ledger.InCounty() && !b.caughtUp.Load():
@@ -66,13 +62,6 @@ func (b *Matters) LeadOf(r *domain.Record) (def *domain.Definition, lead *domain
 		return nil, nil, errs.ErrUnknownKind
 	}
 	return def, lead, nil
-}
-
-func mayEraseMerged(p *policy.Policy, r *domain.Record) error {
-	if !r.Merged() {
-		return nil
-	}
-	return p.NeedLevel(domain.LevelEraseMerged)
 }
 
 // catchUpForErasures fetches what the county knows, once after each start. It does so as soon as an erasure waits,

@@ -168,7 +168,7 @@ func (b *Matters) CanUndo(p *policy.Policy, c policy.Caller, by envelope.Actor, 
 
 // CanAdopt reports whether a late step could be taken now as it was written.
 func (b *Matters) CanAdopt(p *policy.Policy, c policy.Caller, def *domain.Definition, r *domain.Record, late domain.LateStep) bool {
-	step, _ := domain.AdoptStepAt(def, p.Box.Level(def))
+	step, _ := domain.AdoptStepAt(def, envelope.Level)
 	x := rehearse(b, p, c, def, step, r)
 	x.draft.Values.Open = map[string]any{domain.InQuote: domain.OpText(late.Op), domain.InStep: late.Step}
 	op := b.TrialOperation(p, x.draft, x.by)

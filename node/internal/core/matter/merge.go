@@ -51,10 +51,7 @@ func (b *Matters) otherHalf(c policy.Caller, d *Draft, r *domain.Record) (*Draft
 			return nil, nil // the fold says so
 		}
 		parent, err := b.Ledger.Record(r.Parent)
-		if err != nil {
-			return nil, err
-		}
-		if err := b.Ledger.MayReleaseDuplicates(parent); err != nil || parent.Erased {
+		if err != nil || parent.Erased {
 			return nil, err // An erased matter takes no step, and its duplicates must get free to be erased too.
 		}
 		return b.half(c, r.Parent, domain.UnmergeChild, map[string]any{domain.InRecord: d.Record.String()})

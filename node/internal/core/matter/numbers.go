@@ -204,7 +204,7 @@ func (b *Matters) numberAnew(ctx context.Context, first, second *domain.Record, 
 		Target: second.Holder,
 		For:    second.Custodian,
 	}
-	err := b.telling(ctx, tell, func(t *Turn) error {
+	return b.telling(ctx, tell, func(t *Turn) error {
 		r, err := t.Record(second.ID)
 		if err != nil || r.Number != second.Number || r.Erased {
 			return err
@@ -212,11 +212,6 @@ func (b *Matters) numberAnew(ctx context.Context, first, second *domain.Record, 
 		return t.Renumber(r, "", now, map[string]any{domain.InReason: records.ReasonTwice,
 			domain.InRecord: first.ID.String(), domain.InQuote: domain.OpText(numberedBy(first))})
 	})
-	var refusal *errs.Refusal
-	if errors.As(err, &refusal) && refusal.Verdict.Reason == domain.ReasonMerged {
-		return nil // by the rules of level 1 it keeps the number as long as it is merged
-	}
-	return err
 }
 
 // Renumber stages the box's step that gives a record a number, or the next of its series if that is empty. The inputs say why.

@@ -186,13 +186,9 @@ func (b *Matters) toldBy(c policy.Caller, id envelope.RecordID, step string) str
 }
 
 // mayHelp reports whether an office can be asked for help: one of another tenant where
-// that has a box in the county, and none of the first release reads the request.
+// that has a box in the county.
 func (b *Matters) mayHelp(p *policy.Policy, to, custodian string) bool {
-	level := uint16(ledger.FirstLevel)
-	if slices.Contains(p.MemberTenants(), p.TenantOf(to)) {
-		level = b.Ledger.Level()
-	}
-	return domain.MayHelp(level, p, to, custodian)
+	return domain.Within(p, to, custodian) || slices.Contains(p.MemberTenants(), p.TenantOf(to))
 }
 
 // guardHelp says why an office of another tenant cannot be asked for help.

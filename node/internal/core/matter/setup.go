@@ -88,8 +88,8 @@ func (b *Matters) AdoptDefinition(ctx context.Context, c policy.Caller, yaml []b
 		return nil, &errs.InputError{Fields: []errs.FieldError{{Path: "version", Code: "old_version", Message: domain.Text{
 			ZH: fmt.Sprintf("版本号应大于现用的 %d", cur.Version), EN: fmt.Sprintf("The version must be above %d, which is in use.", cur.Version)}}}}
 	}
-	if err := b.Ledger.Policy.Load().NeedLevel(def.Level); err != nil {
-		return nil, err
+	if !b.Ledger.Policy.Load().HasLevel(def.Level) { // The fold stores a kind as text, and does not see its level.
+		return nil, policy.ErrNewerRules()
 	}
 	return def, b.Adopt(ctx, c, def, string(yaml))
 }

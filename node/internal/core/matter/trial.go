@@ -62,14 +62,12 @@ func (b *Matters) TrialOperation(p *policy.Policy, d *Draft, actor envelope.Acto
 	now, _ := b.Ledger.Clock.Now()
 	op := &envelope.Operation{Origin: b.Ledger.ID.Origin(), Incarnation: b.Ledger.ID.Incarnation(), Record: d.Record, Class: envelope.ClassA,
 		Step: d.Step.ID, Definition: d.Ref, Open: maps.Clone(d.Values.Open), Epoch: 1, At: now, Actor: actor,
-		SeatTerm: p.Seat(p.TenantOf(actor.Organisation)).Term}
+		Level: envelope.Level, SeatTerm: p.Seat(p.TenantOf(actor.Organisation)).Term}
 	for _, text := range d.Values.Text {
 		op.Sealed = append(op.Sealed, envelope.SealedField{Path: text.Path})
 	}
 	envelope.SortSealed(op.Sealed)
-	if d.Caller.NameShift(op); op.Open[domain.InShift] != nil {
-		op.Level = domain.LevelShiftDesk
-	}
+	d.Caller.NameShift(op)
 	return op
 }
 

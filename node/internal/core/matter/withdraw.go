@@ -1,7 +1,6 @@
 package matter
 
 import (
-	"cmp"
 	"context"
 	"slices"
 	"time"
@@ -34,8 +33,7 @@ func (w Withdrawer) wrote(e *domain.Entry) bool { return w.r.AuthorOf(*e).User =
 func (b *Matters) WithdrawerOf(p *policy.Policy, c policy.Caller, def *domain.Definition, r *domain.Record) (Withdrawer, error) {
 	w := Withdrawer{r: r, user: c.User}
 	step, has := def.StepOrWithdrawal(domain.StepWithdrawEntry)
-	if !has || step.Effect != domain.WithdrawEntry || r.Erased || p.NeedLevel(domain.LevelWithdraw) != nil ||
-		!policy.MayTake(p, c, def, step, r) {
+	if !has || step.Effect != domain.WithdrawEntry || r.Erased || !policy.MayTake(p, c, def, step, r) {
 		return w, nil
 	}
 	accused, err := b.Lookup.AccusedOf(r)
@@ -104,7 +102,7 @@ func (b *Matters) planWithdrawal(_ context.Context, q Request) (Plan, error) {
 	}
 	p, r := b.Ledger.Policy.Load(), d.before
 	w, err := b.WithdrawerOf(p, q.Caller, d.Def, r)
-	if err = cmp.Or(p.NeedLevel(domain.LevelWithdraw), err); err != nil {
+	if err != nil {
 		return Plan{}, err
 	}
 	named, _ := StringList(q.Input.Inputs["entries"])

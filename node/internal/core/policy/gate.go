@@ -5,32 +5,18 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/lib/errs"
 )
 
-// This is the gate for whatever waits for a rules level. Such work is refused, and has no lesser form at a lower level.
-// Nothing that protects people or rings for help may stand behind it.
+// Features do not ask for the rules level. The writer refuses an operation that only newer rules allow, and such work has no
+// lesser form at a lower level. Nothing that protects people or rings for help may depend on such an operation.
 
-// NewerRules is what the gate says.
+// NewerRules says why such work is refused.
 var NewerRules = domain.Text{
 	ZH: "这项功能要等新一级规则启用，启用时间见“县级联网”页",
 	EN: "This needs the newer rules. The page County says when they come into force.",
 }
 
-// NeedLevel refuses with newer_rules unless a rules level is in force.
-func (p *Policy) NeedLevel(level uint16) error { return gate(p.Box.Newest() >= level) }
+// ErrNewerRules is that refusal.
+func ErrNewerRules() error { return errs.Wrong("", "newer_rules", NewerRules.ZH, NewerRules.EN) }
 
-// NeedKind refuses with newer_rules until the level of a kind, or of its version with these fields, has brought it.
-func (p *Policy) NeedKind(id string, fields ...string) error {
-	def, _, open := p.Kind(id)
-	for _, path := range fields {
-		if open {
-			_, open = def.FieldAt(path)
-		}
-	}
-	return gate(open)
-}
-
-func gate(open bool) error {
-	if open {
-		return nil
-	}
-	return errs.Wrong("", "newer_rules", NewerRules.ZH, NewerRules.EN)
-}
+// HasLevel reports whether a rules level is in force. It is only for what cannot be left to the writer's refusal,
+// because that would come too late or would also stop a call or a restriction.
+func (p *Policy) HasLevel(level uint16) bool { return p.Box.Level() >= level }

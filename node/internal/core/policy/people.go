@@ -147,11 +147,7 @@ func (p *Policy) CheckGrants(wrong *errs.InputError, grants []domain.Grant) {
 			wrong.Add("grants", "unknown_organisation", "没有这个单位", "There is no such organisation.")
 		}
 	}
-	switch {
-	case domain.MayHold(p.Box.Newest(), grants):
-	case domain.IsSoleAdmin(grants):
-		wrong.Add("grants", "newer_rules", NewerRules.ZH, NewerRules.EN)
-	default:
+	if !domain.MayHold(envelope.Level, grants) {
 		wrong.Add("grants", "roles_exclude", "管理员不能兼任其他角色；一人管理时须兼任全部三个管理员角色，另外只能再当值班员",
 			"An administrator holds no other role. A sole administrator holds all three, and may also be a duty officer.")
 	}
@@ -207,27 +203,23 @@ func MayTake(p *Policy, c Caller, def *domain.Definition, step *domain.Step, r *
 	}) && ReadsEnough(p, c.Subject, def, step, r)
 }
 
-// MayStep decides by the present rules, as far as those of the level in force, by
-// which others judge it, let the box write it; see levelTo.
+// MayStep decides by the newest rules. The writer refuses what those in force do not allow yet.
 func (p *Policy) MayStep(a envelope.Actor, def *domain.Definition, step *domain.Step, r *domain.Record) bool {
 	// For kinds of rules level 2 the fold cannot refuse this, so the box does not write it.
 	if !a.User.IsZero() && domain.ChangesEntry(def, step) && p.TenantOf(a.Organisation) != r.Custodian {
 		return false
 	}
-	if domain.BoxMerges(p.Box.Newest(), a.Role, step) || domain.BoxCopies(p.Box.Newest(), a.Role, step) {
-		return true
-	}
-	return domain.MayStep(p, a, def, step, r) &&
-		(p.Box.Newest() >= domain.LevelWords || domain.MayStepAt(p.Box.Level(def), p, a, def, step, r))
+	return domain.BoxMerges(envelope.Level, a.Role, step) || domain.BoxCopies(envelope.Level, a.Role, step) ||
+		domain.MayStep(p, a, def, step, r)
 }
 
 // StepNamed finds a step of a kind, or the one that the engine gives to those
 // without a step for late work.
 func (p *Policy) StepNamed(def *domain.Definition, id string) (*domain.Step, bool) {
-	if id == domain.StepTakeBack && p.NeedLevel(domain.LevelBoxTakesBack) == nil {
+	if id == domain.StepTakeBack && p.HasLevel(domain.LevelBoxTakesBack) { // A restriction must not fail for the lack of it.
 		return domain.TakeBackForBox(def)
 	}
-	if late, own := domain.AdoptStepAt(def, p.Box.Level(def)); !own && id == late.ID && p.Box.Level(def) >= domain.LevelWords {
+	if late, own := domain.AdoptStepAt(def, envelope.Level); !own && id == late.ID {
 		return late, true
 	}
 	return def.StepOrWithdrawal(id)

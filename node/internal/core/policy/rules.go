@@ -99,11 +99,10 @@ type Policy struct {
 type PolicyBase struct {
 	Embedded *catalog.Catalogue
 	Origin   envelope.Hash
-	Tenant   string                          // whose box this is; "" as long as it knows one tenant only
-	Guests   []string                        // tenants for which it stands in, or did
-	Level    func(*domain.Definition) uint16 // of an operation on a record of the kind
-	Attended func(envelope.RecordID) bool    // whether somebody has used this box lately
-	Newest   func() uint16                   // in force
+	Tenant   string                       // whose box this is; "" as long as it knows one tenant only
+	Guests   []string                     // tenants for which it stands in, or did
+	Attended func(envelope.RecordID) bool // whether somebody has used this box lately
+	Level    func() uint16                // the rules level in force
 
 	// Names reports whether the report of a matter, or of an alarm's matter, mentions somebody's name, office or post.
 	Names func(def *domain.Definition, r *domain.Record, user envelope.RecordID) bool

@@ -73,9 +73,10 @@ func (p *Policy) ActsUnder(c Caller, g domain.Grant) bool {
 	return p.Granted(c.Actor(g))
 }
 
-// AwaitsLevel is true of a shift's grant while other boxes could not fold its steps. It then serves to read and to hear alarms.
+// AwaitsLevel is true of a shift's grant while other boxes could not fold its steps. It then serves to read and to hear alarms,
+// and its holder takes calls under their own role.
 func (p *Policy) AwaitsLevel(g domain.Grant) bool {
-	return isLent(g) && p.NeedLevel(domain.LevelShiftDesk) != nil
+	return isLent(g) && !p.HasLevel(domain.LevelShiftDesk)
 }
 
 // NameShift writes into an operation the shift that gives the caller its actor's role, if one does.

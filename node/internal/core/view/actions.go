@@ -181,13 +181,8 @@ func excludedByOffer(def *domain.Definition, step *domain.Step) bool {
 
 // keepsMerged says why a merge cannot be undone, or returns "". Undoing it also takes a step on the other matter.
 func (v *Viewer) keepsMerged(r *domain.Record) string {
-	if parent, err := v.Box.Ledger.Record(r.Parent); err == nil {
-		if v.Box.Ledger.MayReleaseDuplicates(parent) != nil {
-			return policy.NewerRules.In(v.Lang)
-		}
-		if parent.Erased {
-			return "" // An erased matter releases its duplicates without a step.
-		}
+	if parent, err := v.Box.Ledger.Record(r.Parent); err == nil && parent.Erased {
+		return "" // An erased matter releases its duplicates without a step.
 	}
 	parent, def, err := v.Box.Lookup.Visible(v.Policy, v.Caller.Subject, r.Parent)
 	if err != nil {

@@ -115,9 +115,9 @@ func (v *Viewer) shutOutHelpers(f lookup.Found, inherited domain.Protection) []a
 		return nil
 	}
 	return []api.RecordNote{{ID: "helper_shut_out", Text: v.Say(
-		"协办的"+v.targets(units)+"已看不到本件，不会再反馈，请勿催办。因此不能办结的，请用“更正”把限制知悉设为“涉及举报人”（需第 4 级规则）。",
+		"协办的"+v.targets(units)+"已看不到本件，不会再反馈，请勿催办。因此不能办结的，请用“更正”把限制知悉设为“涉及举报人”。",
 		v.targets(units)+" can no longer read this matter and will not answer, so do not urge them. "+
-			"If that keeps it open, use Amend to restrict it as “Concerns an informer” (rules level 4).")}}
+			"If that keeps it open, use Amend to restrict it as “Concerns an informer”.")}}
 }
 
 var noHandler = domain.Text{ZH: "能办它的人都应当回避或已外出，现在没有人能办。请报告领导，由安全管理员把相应角色授予另一人。",

@@ -39,7 +39,7 @@ type Memos[V any] struct {
 
 // For returns a viewer's part of the memo.
 func (m *Memo[V]) For(v *Viewer) Memos[V] {
-	person := fmt.Sprint(v.Caller.Subject, v.Caller.Away, v.Lang, v.Policy.Box.Newest())
+	person := fmt.Sprint(v.Caller.Subject, v.Caller.Away, v.Lang, v.Policy.Box.Level())
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	if m.policy != v.Policy || m.size > mostMemos {

@@ -5,7 +5,6 @@ import (
 	"context"
 	"errors"
 	"slices"
-	"time"
 
 	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/node/api"
@@ -20,8 +19,6 @@ import (
 var bucketShown = localdb.Kept("shown")
 
 const (
-	shownLife = 90 * 24 * time.Hour
-
 	// readSuffix marks a second copy of a receipt that says "read". A restored box may note the delivery again
 	// before it has heard the county, and that later write must not replace the reading.
 	readSuffix = "/read"

@@ -63,7 +63,7 @@ func (b *Views) prepare() {
 	b.Ledger.Added.Carried = append(b.Ledger.Added.Carried, b.shortlists.noteCommit)
 	b.Sessions.KV = &b.Ledger.KV
 	b.Matters.StepHooks.Steps = append(b.Matters.StepHooks.Steps, matter.StepHook{Take: b.takeDismissal, Rewrite: b.quoteUnapplied})
-	b.receipts = facts.New(b.Ledger, "receipts", &facts.Legacy{Bucket: bucketShown, Life: shownLife, Tenant: b.receiptTenant})
+	b.receipts = facts.New(b.Ledger, "receipts", &facts.Legacy{Bucket: bucketShown, Tenant: b.receiptTenant})
 	b.sightings = facts.New(b.Ledger, "sightings", nil)
 	b.asides = facts.New(b.Ledger, "asides", &facts.Legacy{Bucket: records.BucketBox, Prefix: records.AsidePrefix,
 		Tenant: func(string) (string, error) { return b.Ledger.Organisation(), nil }})

@@ -22,7 +22,6 @@ import (
 	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/app"
-	"github.com/fengqiao/fengqiao/node/internal/core/facts"
 	"github.com/fengqiao/fengqiao/node/internal/core/jobs"
 	"github.com/fengqiao/fengqiao/node/internal/core/ledger"
 	"github.com/fengqiao/fengqiao/node/internal/core/lookup"
@@ -39,8 +38,7 @@ const listLent = "lent" // cases that were read, by tenant, the newest first
 
 // Archive is what the box does for it.
 type Archive struct {
-	app   *app.App
-	facts *facts.Set
+	app *app.App
 	// answering is held from the check of a request to its write, so that a double press writes once.
 	answering sync.Mutex
 	// sharing is held from reading a case to writing its digest or a decision on it, so that no rejected wording slips out.
@@ -49,9 +47,7 @@ type Archive struct {
 
 // New registers the feature.
 func New(a *app.App, reg *app.Registry) *Archive {
-	b := &Archive{app: a, facts: reg.Facts("archive", nil)}
-	reg.Consumer(jobs.Consumer{Name: "archive.announce", InTrial: true, Kinds: []string{records.KindArchive},
-		Scope: b.announceScope, Rescan: b.eachRule, Handle: b.announce})
+	b := &Archive{app: a}
 	reg.Index(ledger.Lists{Part: "archive", Version: 1, Of: lists,
 		Feeds: func(r *domain.Record) bool { return r.Definition.ID == records.KindMediation }})
 	reg.StepHook(app.StepHook{Compute: b.lend, Validate: b.signed})
@@ -220,7 +216,7 @@ type ArchiveState struct {
 	Open   bool   `json:"open"`
 	County bool   `json:"county"` // the box is the county's, which decides
 	Loans  []Loan `json:"loans"`  // of the reader's tenant, at the county of all; the newest first
-	// Digests reports whether townships share digests, which they do from rules level 3.
+	// Digests reports whether townships share digests.
 	Digests bool `json:"digests"`
 	// Requests are the reader's own, and those for the files for which the reader answers.
 	Requests []FileRequest `json:"requests"`
@@ -241,7 +237,7 @@ type Loan struct {
 func (b *Archive) state(c *route.Call, _ route.None) (out ArchiveState, err error) {
 	p := b.app.Node.Policy()
 	out = ArchiveState{County: b.app.Directory.IsCounty(b.app.Node.Organisation()), Loans: []Loan{}, Requests: []FileRequest{}}
-	out.Digests = hasDigests(p)
+	_, _, out.Digests = p.Kind(records.KindDigest)
 	if out.Open, err = b.ArchiveOpen(p); err != nil || onlyAdministers(c.Caller) {
 		return out, err
 	}

@@ -14,7 +14,6 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/core/ledger"
 	"github.com/fengqiao/fengqiao/node/internal/core/lookup"
 	"github.com/fengqiao/fengqiao/node/internal/core/matter"
-	"github.com/fengqiao/fengqiao/node/internal/core/policy"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
 	"github.com/fengqiao/fengqiao/node/internal/core/released"
 	"github.com/fengqiao/fengqiao/node/internal/core/view"
@@ -37,7 +36,6 @@ func madeFrom(id envelope.RecordID) map[string]any {
 }
 
 // digestScope keeps the consumer running while the archive is stopped, because a case may still become restricted then.
-// Below rules level 3 it only lists the stories that wait, since the county's own search shows the confirmed ones.
 func (b *Archive) digestScope() (scope string, active bool, err error) {
 	p, own := b.app.Node.Policy(), b.app.Node.Organisation()
 	if !b.app.Node.HoldsSeat(own) {
@@ -47,13 +45,7 @@ func (b *Archive) digestScope() (scope string, active bool, err error) {
 	if rule == nil || err != nil {
 		return "", false, err
 	}
-	return fmt.Sprint(seatScope(p, own), "/", rule.State, "/", digestRules, "/", hasDigests(p)), true, nil
-}
-
-// hasDigests reports whether the rules level lets townships share digests.
-func hasDigests(p *policy.Policy) bool {
-	_, _, known := p.Kind(records.KindDigest)
-	return known
+	return fmt.Sprint(seatScope(p, own), "/", rule.State, "/", digestRules), true, nil
 }
 
 // keepDigest handles a changed case, or a digest that somebody shared again and whose wording may be old.
@@ -114,7 +106,7 @@ func (b *Archive) renewDigest(ctx context.Context, id envelope.RecordID) (made b
 		return false, err
 	}
 	p := b.app.Node.Policy()
-	if open, err := b.ArchiveOpen(p); err != nil || !open || !missing || !hasDigests(p) {
+	if open, err := b.ArchiveOpen(p); err != nil || !open || !missing {
 		return false, err
 	}
 	return true, b.publish(ctx, id, wanted)

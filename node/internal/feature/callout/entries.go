@@ -15,7 +15,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/model/muster"
 )
 
-// Teams, associations, volunteers and experts have no account. From rules level 3 a call-out names their register entries
+// Teams, associations, volunteers and experts have no account. A call-out names their register entries
 // beside accounts, and reaches them by message. They answer by reply, or the desk enters what they say on the telephone.
 
 const kindExpert = "expert"
@@ -64,9 +64,6 @@ func (b *Callouts) contact(g Gateway, id string) (Callable, error) {
 // callableEntries returns a tenant's entries in use. Experts for the emergency's plan stand first.
 func (b *Callouts) callableEntries(v *view.Viewer, g Gateway, tenant, plan string) ([]CallableEntry, error) {
 	out := []CallableEntry{}
-	if def, _, known := v.Policy.Kind(muster.Kind); !known || def.Level <= domain.LevelWords {
-		return out, nil
-	}
 	states, err := b.statesOf(tenant)
 	today := b.integrations.Now().Format(time.DateOnly)
 	for _, kind := range callableRegisters {
@@ -115,14 +112,13 @@ func (b *Callouts) statesOf(tenant string) (map[string]string, error) {
 // mayCall reports whether every ID is a colleague or a register entry of the tenant.
 func (b *Callouts) mayCall(tenant string, ids []string) (bool, error) {
 	p := b.app.Node.Policy()
-	def, _, _ := p.Kind(muster.Kind)
 	staff := staffOf(p, tenant)
 	for _, id := range ids {
 		if staff[id] != nil {
 			continue
 		}
 		r, err := b.entry(id)
-		if r == nil || def.Level <= domain.LevelWords || r.Custodian != tenant || r.State != "active" || r.Erased {
+		if r == nil || r.Custodian != tenant || r.State != "active" || r.Erased {
 			return false, err
 		}
 	}
@@ -131,7 +127,7 @@ func (b *Callouts) mayCall(tenant string, ids []string) (bool, error) {
 
 // namesEntry lets a call-out have a register entry in place of an account.
 func (b *Callouts) namesEntry(def *domain.Definition, id string) (bool, error) {
-	if def == nil || def.ID != muster.Kind || def.Level <= domain.LevelWords {
+	if def == nil || def.ID != muster.Kind {
 		return false, nil
 	}
 	r, err := b.entry(id)

@@ -72,9 +72,6 @@ func (b *Callouts) showGateway(c *route.Call, _ route.None) (Gateway, error) {
 
 func (b *Callouts) putGateway(c *route.Call, in Gateway) (Gateway, error) {
 	p := b.app.Node.Policy()
-	if err := p.NeedKind(kindGateway); err != nil {
-		return Gateway{}, err
-	}
 	tenant := p.TenantOfCaller(c.Caller)
 	was, err := b.ownGateway(tenant)
 	if err = cmp.Or(err, in.keepSecrets(was), in.check()); err != nil {

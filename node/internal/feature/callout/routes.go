@@ -56,9 +56,6 @@ func (b *Callouts) routes() []route.Route {
 
 func (b *Callouts) begin(c *route.Call, in CalloutInput) (Callout, error) {
 	p, open := b.app.Node.Policy(), matter.Vouched()
-	if err := p.NeedKind(muster.Kind); err != nil {
-		return Callout{}, err
-	}
 	if in.Record != "" {
 		id, _ := envelope.ParseRecordID(in.Record) // what is none is not found
 		about, _, err := b.app.Records.Visible(p, c.Caller.Subject, id)

@@ -80,8 +80,6 @@ func (b *Citizens) invited(invitation string) (i wire.Invitation, at pairing, er
 	if i.Tenant != b.app.Node.Organisation() {
 		wrong.Add("invitation", "another_house", "这个接入码是给"+b.app.Node.Policy().Name(i.Tenant)+"的，请为本单位另取一个",
 			"This invitation is for another organisation. Ask for one of your own.")
-	} else if err := b.app.Node.Policy().NeedKind(kindWindow); err != nil {
-		return i, at, err
 	}
 	return i, pairing{i.Address, i.Public, base64.RawURLEncoding.EncodeToString(i.Key)}, wrong.OrNil()
 }

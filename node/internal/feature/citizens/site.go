@@ -234,7 +234,7 @@ func publishedAt(r *domain.Record) (at int64) {
 // asksApproval rings for whoever may approve what somebody wants the public to read.
 func (b *Citizens) asksApproval(c policy.Caller, d *matter.Draft, r *domain.Record) ([]*matter.Draft, error) {
 	p := b.app.Node.Policy()
-	if d.Def.ID != kindNotice || !slices.Contains(asking, d.Step.ID) || p.NeedKind(kindWindow) != nil {
+	if d.Def.ID != kindNotice || !slices.Contains(asking, d.Step.ID) {
 		return nil, nil
 	}
 	custodian := p.TenantOf(p.Creator(c, d.Step).Organisation)

@@ -115,7 +115,7 @@ func (v *viewer) warnOfLifting(f lookup.Found, u ledger.Unapplied, choices []api
 func (v *viewer) lateChoices(f lookup.Found, u ledger.Unapplied) []api.Choice {
 	choices := []api.Choice{}
 	quote := domain.OpText(u.Op)
-	step, _ := domain.AdoptStepAt(f.Def, v.view.Policy.Box.Level(f.Def))
+	step, _ := domain.AdoptStepAt(f.Def, envelope.Level)
 	_, adoptable := v.view.Policy.StepNamed(f.Def, step.ID)
 	if u.Code == envelope.Late && f.Record.KeepsLate(u.Op) && adoptable && !f.Record.Merged() { // A merged matter takes only notes.
 		if !policy.MayTake(v.view.Policy, v.view.Caller, f.Def, step, f.Record) {

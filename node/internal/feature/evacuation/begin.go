@@ -31,9 +31,6 @@ func (f evacuations) begin(c *route.Call, in EvacuationInput) (Evacuations, erro
 	if err != nil || !p.Runs(c.Caller, response.Custodian) {
 		return Evacuations{}, cmp.Or(err, errs.ErrNotFound)
 	}
-	if err := p.NeedKind(household.Kind); err != nil {
-		return Evacuations{}, err
-	}
 	if response.State != "active" {
 		return Evacuations{}, errs.Wrong("record", "closed", "响应已经终止", "This response has ended.")
 	}

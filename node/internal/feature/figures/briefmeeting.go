@@ -1,7 +1,6 @@
 package figures
 
 import (
-	"cmp"
 	"crypto/sha256"
 	"embed"
 	"errors"
@@ -82,7 +81,7 @@ func (b *Figures) readRemarks(c *route.Call, _ route.None) (out BriefRemarks, er
 	if err == nil {
 		out.Text, err = remarksIn(b.app, b.app.Views.For(c.Caller), remarksID(tenant, p))
 	}
-	return out, cmp.Or(err, b.app.Node.Policy().NeedKind(kindBrief))
+	return out, err
 }
 
 func (b *Figures) writeRemarks(c *route.Call, in BriefRemarks) (BriefRemarks, error) {

@@ -57,9 +57,7 @@ func (b *Figures) catalogue(c *route.Call, _ route.None) (out FigureCatalogue, e
 		}
 		out.Items = append(out.Items, e)
 	}
-	_, _, inForce := v.Policy.Kind(tally.KindSet)
-	out.Author, out.Writes = v.Policy.Name(b.app.Views.Metrics().Author()), inForce &&
-		b.app.Views.Metrics().Author() == b.app.Node.Organisation()
+	out.Author, out.Writes = v.Policy.Name(b.app.Views.Metrics().Author()), b.app.Views.Metrics().Author() == b.app.Node.Organisation()
 	out.Own, _, err = b.app.Views.Metrics().Own()
 	return out, err
 }

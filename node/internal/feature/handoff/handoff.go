@@ -158,8 +158,7 @@ func (b *Handoffs) teamReads(c policy.Caller, name string) (*domain.Record, *dom
 // mayHandOff: an accusation goes to discipline inspection alone, by its own step.
 func (b *Handoffs) mayHandOff(c policy.Caller, def *domain.Definition, r *domain.Record) bool {
 	p := b.app.Node.Policy()
-	_, _, known := p.Kind(kind)
-	return known && !r.Erased && !domain.Accuses(def, r) && b.app.Node.HoldsSeat(r.Custodian) && p.TenantOfCaller(c) == r.Custodian &&
+	return !r.Erased && !domain.Accuses(def, r) && b.app.Node.HoldsSeat(r.Custodian) && p.TenantOfCaller(c) == r.Custodian &&
 		slices.ContainsFunc(c.Grants, func(g domain.Grant) bool { return g.Role != domain.RoleGridMember && g.Role != domain.RoleVillageCadre })
 }
 

@@ -20,7 +20,6 @@ type service struct{ app *app.App }
 func New(a *app.App, reg *app.Registry) {
 	s := &service{app: a}
 	title := domain.Text{ZH: "法律援助", EN: "Legal aid"}
-	reg.StepHook(app.StepHook{Companions: s.referNew})
 	reg.StepHook(app.StepHook{Take: matter.Planned(s.refer)})
 	reg.RecordSection(offerReferral)
 	reg.Inbox(view.InboxSource{ID: "aid_to_refer", Title: title, Read: s.referralRows,

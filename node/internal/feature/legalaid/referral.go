@@ -14,8 +14,8 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/core/view"
 )
 
-// Below rules level 4 the fold lets the justice office act only on what it holds, registered or was copied in on.
-// The desk therefore refers any other application with a copy.
+// An application from before rules level 3 keeps its version of the kind, under which the justice office acts only on what it
+// holds, registered or was copied in on. The desk therefore refers it with a copy.
 
 const (
 	actionRefer = "to_justice"
@@ -32,22 +32,6 @@ func referral(p *policy.Policy, tenant string) (in matter.Input, staffed bool) {
 		}
 	}
 	return matter.Input{Inputs: map[string]any{"targets": targets}, Note: "请司法所办理。"}, len(targets) > 0
-}
-
-// referNew refers an application that the desk registers itself.
-func (s *service) referNew(c policy.Caller, d *matter.Draft, r *domain.Record) ([]*matter.Draft, error) {
-	if r != nil || d.Def.ID != records.KindLegalAid || d.Step.ID != "apply" || d.Def.Level >= levelOwn {
-		return nil, nil
-	}
-	p := s.app.Node.Policy()
-	author := p.Creator(c, d.Step)
-	tenant := p.TenantOf(author.Organisation)
-	in, staffed := referral(p, tenant)
-	if !staffed || author.Role != domain.RoleDutyOfficer || author.Organisation != tenant {
-		return nil, nil
-	}
-	draft, err := s.app.Commands.DraftAfter(c, d, stepCopy, in)
-	return []*matter.Draft{draft}, err
 }
 
 func awaitsReferral(p *policy.Policy, def *domain.Definition, r *domain.Record) bool {

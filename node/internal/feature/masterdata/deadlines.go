@@ -25,8 +25,6 @@ const (
 	// A shipped profile whose source has this word rests on no law, so an office may set its own.
 	markOfDefault = "默认值"
 	ownSource     = "本地规定"
-	// Below this rules level, code still tells old mediation cases by the number of their version.
-	levelOwnDeadlines = 4
 )
 
 // DeadlineSettings are the limits that an office may set.
@@ -158,7 +156,7 @@ func (b *MasterData) setDeadlines(c *route.Call, in DeadlineChange) (out Deadlin
 		return out, errs.Wrong("version", "old_version", "时限刚被别人改过，请刷新后再改", "Somebody has just changed these deadlines. Load them again.")
 	}
 	a, err := b.adjustable(def)
-	if err = cmp.Or(err, p.NeedLevel(levelOwnDeadlines)); err != nil {
+	if err != nil {
 		return out, err
 	}
 	profiles, err := a.with(a.rows(b.app.Node.Catalog(), c.Caller.Lang), in.Limits)

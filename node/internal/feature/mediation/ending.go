@@ -145,8 +145,8 @@ func showEnding(v *view.Viewer, f lookup.Found, out *api.Record) error {
 	case r.State == records.StateCancelled || r.State == records.StateSentBack:
 		out.Dossier = nil
 	case records.IsOpen(f.Def, r) && awaitsRules(f.Def, r):
-		why := v.Say("本案没有调解过，不必补做材料。县里启用第 4 级规则后即可结案归档。",
-			"This case was never mediated, so make no papers up. It can be filed once the county has put rules level 4 in force.")
+		why := v.Say("本案没有调解过，不必补做材料。它沿用旧版的表单，缺少这些材料不能归档。",
+			"This case was never mediated, so make no papers up. It has an older form, which cannot be filed without them.")
 		out.Dossier.Missing = []api.Missing{{Message: why}}
 		out.Notes = append(out.Notes, api.RecordNote{ID: "awaits_rules", Text: why})
 		for i := range out.Actions {

@@ -140,17 +140,27 @@ func (b *Outbox) tenantOfRow(key string) (string, error) {
 	return r.Custodian, nil
 }
 
-// withoutReason takes the words of a refusal out of a row that enters the journal, and keeps them in local.db.
+// keepReason takes the words of a refusal out of a row that enters the journal, and keeps them in local.db.
+func (b *Outbox) keepReason(system, matter envelope.RecordID, r row) (row, error) {
+	if r.Why == nil {
+		return r, nil
+	}
+	err := b.integrations.Keep(bucket, keyOf(&integration.System{ID: system}, reason, matter[:]...), r, time.Time{})
+	r.Why = nil
+	return r, err
+}
+
+// withoutReason is keepReason for a row that an earlier release stored.
 func (b *Outbox) withoutReason(key string, value []byte) ([]byte, error) {
 	var r row
-	if err := json.Unmarshal(value, &r); err != nil || r.Why == nil {
-		return value, err
-	}
-	system, _, matter, _ := parseKey(key)
-	if err := b.integrations.Keep(bucket, keyOf(&integration.System{ID: system}, reason, matter[:]...), r, time.Time{}); err != nil {
+	if err := json.Unmarshal(value, &r); err != nil {
 		return nil, err
 	}
-	r.Why = nil
+	system, _, matter, _ := parseKey(key)
+	r, err := b.keepReason(system, matter, r)
+	if err != nil {
+		return nil, err
+	}
 	return json.Marshal(r)
 }
 
@@ -193,7 +203,11 @@ func (b *Outbox) move(ctx context.Context, s *integration.System, to state, rows
 				return err
 			}
 		} else {
-			entries = append(entries, facts.Entry{Key: string(keyOf(s, to, r.Matter[:]...)), Value: r})
+			public, err := b.keepReason(s.ID, r.Matter, r)
+			if err != nil {
+				return err
+			}
+			entries = append(entries, facts.Entry{Key: string(keyOf(s, to, r.Matter[:]...)), Value: public})
 			obsolete = append(obsolete, keyOf(s, waiting, r.Matter[:]...))
 		}
 		_, wasRefused, err := b.outcome(s, refused, r.Matter)

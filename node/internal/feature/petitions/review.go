@@ -112,8 +112,7 @@ type referral struct {
 
 func (b *petitions) referralOf(p *policy.Policy, def *domain.Definition, r *domain.Record, s stage) (referral, error) {
 	out, county := referral{stage: s}, p.AboveTenant(decider(p, r))
-	if county == r.Custodian || !slices.Contains(p.MemberTenants(), county) || domain.Accuses(def, r) ||
-		p.NeedLevel(domain.LevelWords) != nil {
+	if county == r.Custodian || !slices.Contains(p.MemberTenants(), county) || domain.Accuses(def, r) {
 		return out, nil
 	}
 	if s == rereview {

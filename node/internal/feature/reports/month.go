@@ -199,8 +199,7 @@ func (v *viewer) report(m *monthly) (api.Report, error) {
 	out := api.Report{ReportMonth: api.ReportMonth{Month: m.month.String(), State: "running"}, Title: m.month.Title() + "矛盾纠纷分析报告",
 		Organisation: then.Name(m.org), Hash: m.hash}
 	if m.over(v.view.Now) {
-		out.State, out.AwaitsLevel = StateDraft, m.month.Months() > 1 && needDraft(v.view.Policy, m.month) != nil
-		out.MayBegin = m.record == nil && v.view.MayReport() && !out.AwaitsLevel
+		out.State, out.MayBegin = StateDraft, m.record == nil && v.view.MayReport()
 	}
 	shown := &m.now
 	if m.signed != nil {

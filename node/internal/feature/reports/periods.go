@@ -36,14 +36,6 @@ func periodOf(r *domain.Record) report.Period {
 	return first
 }
 
-// needDraft refuses a period that the kind in force cannot hold.
-func needDraft(p *policy.Policy, period report.Period) error {
-	if period.Months() == 1 {
-		return p.NeedKind(records.KindReport)
-	}
-	return p.NeedKind(records.KindReport, "months")
-}
-
 // BeginMonthly begins the report of the month that is over, and in January that of the year.
 // Not every office reports by quarters or half-years, so people begin those.
 func (b *Reports) BeginMonthly(ctx context.Context, custodian string, now int64) error {
@@ -58,7 +50,7 @@ func (b *Reports) BeginMonthly(ctx context.Context, custodian string, now int64)
 		return err
 	}
 	for _, period := range report.PeriodsOf(last.From()) {
-		if (period == last || period.IsYear() && period.To() == last.To()) && needDraft(p, period) == nil {
+		if period == last || period.IsYear() && period.To() == last.To() {
 			err = errors.Join(err, b.draftReport(ctx, custodian, period))
 		}
 	}
@@ -155,9 +147,6 @@ func (b *Reports) BeginReport(ctx context.Context, c policy.Caller, month string
 	}
 	if !m.over(v.view.Now) {
 		return api.Report{}, errs.ErrState
-	}
-	if err := needDraft(v.view.Policy, m.month); err != nil {
-		return api.Report{}, err
 	}
 	if err := b.draftReport(ctx, m.org, m.month); err != nil {
 		return api.Report{}, err

@@ -29,7 +29,7 @@ func lacksCopy(p *policy.Policy, from string, f lookup.Found) bool {
 // copying returns the box's copy to the successor, or nil if it cannot send one. The copy of a response would be a new report.
 func (s *service) copying(p *policy.Policy, from string, f lookup.Found) mover {
 	step, copies := f.Def.Step("copy")
-	if !copies || p.NeedLevel(domain.LevelBoxCopies) != nil || domain.IsResponse(f.Def) || f.Record.Custodian != p.TenantOf(from) {
+	if !copies || domain.IsResponse(f.Def) || f.Record.Custodian != p.TenantOf(from) {
 		return nil
 	}
 	return func(ctx context.Context, _ policy.Caller) error {

@@ -48,7 +48,7 @@ func (s *service) mergerScope() (string, bool, error) {
 	p := s.app.Node.Policy()
 	all := s.mergers(p)
 	waiting := slices.DeleteFunc(slices.Clone(all), func(code string) bool { return !policy.AwaitsRoles(p, code) })
-	return fmt.Sprint(all, waiting, p.Box.Guests, p.NeedLevel(domain.LevelBoxCopies) == nil), len(all) > 0, nil
+	return fmt.Sprint(all, waiting, p.Box.Guests), len(all) > 0, nil
 }
 
 func (s *service) eachMerger(_ context.Context, visit func(envelope.RecordID) error) (err error) {

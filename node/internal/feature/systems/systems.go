@@ -165,9 +165,6 @@ func (b *Systems) version(c integration.Call, _ route.None) (string, error) {
 }
 
 func (b *Systems) create(c *route.Call, in integration.SystemSettings) (out SystemKey, err error) {
-	if err := b.app.Node.Policy().NeedKind(integration.KindSystem); err != nil {
-		return out, err
-	}
 	id := matter.NewRecordID()
 	fields, err := b.fieldsOf(id, b.home(c), &in, true)
 	if err != nil {

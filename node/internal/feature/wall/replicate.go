@@ -11,7 +11,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/core/facts"
 )
 
-// From rules level 3 on, displays and layouts are also facts in the journal, so they come back with a replaced box.
+// Displays and layouts are also facts in the journal, so they come back with a replaced box.
 // A fact takes precedence over screens.json. Tokens and cookies are random and stored only as hashes.
 
 // Keys of the facts. The prefixes are followed by the hash of a display's token.

@@ -5,7 +5,9 @@ import (
 
 	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/node/domain"
+	"github.com/fengqiao/fengqiao/node/internal/assembly"
 	"github.com/fengqiao/fengqiao/node/internal/core/health"
+	"github.com/fengqiao/fengqiao/node/internal/host/membership"
 	"github.com/fengqiao/fengqiao/node/internal/host/words"
 )
 
@@ -22,9 +24,25 @@ func (r *Reporter) outdatedBoxes() []envelope.Member {
 	return nil
 }
 
+// Obstacles says what must happen in a box's county before this release can work there in full.
+func Obstacles(box *assembly.Box, county *membership.County) (all []domain.Text) {
+	m := county.Member()
+	if m == nil || m.Removed() {
+		return nil
+	}
+	for _, old := range m.Outdated() {
+		all = append(all, words.UpgradeFirst(box.Lookup.NameOf(old.Organisation)))
+	}
+	if level := county.Level(); level != 0 && level < domain.LevelFacts { // It takes no fact, and nothing that was written after one.
+		all = append(all, words.Format("请先在县中心启用第 %d 级规则：在此之前，本机的工作照常保存，但送不到县里",
+			"have the county bring rules level %d into force first: until then this box keeps its work, but cannot send it",
+			envelope.BaselineLevel))
+	}
+	return all
+}
+
 func (r *Reporter) outdatedChecks() (checks []health.Check) {
-	for _, box := range r.outdatedBoxes() {
-		text := words.UpgradeFirst(r.box.Lookup.NameOf(box.Organisation))
+	for _, text := range Obstacles(r.box, r.county) {
 		checks = append(checks, health.Check{Name: checkOutdated, Title: outdatedTitle, Text: text})
 	}
 	return checks

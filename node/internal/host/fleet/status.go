@@ -6,7 +6,6 @@ import (
 	"time"
 
 	"github.com/fengqiao/fengqiao/cluster"
-	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/node/api"
 	"github.com/fengqiao/fengqiao/node/internal/core/countylink"
 	"github.com/fengqiao/fengqiao/node/internal/host/membership"
@@ -69,7 +68,7 @@ func (r *Reporter) Status(lang string) (api.County, error) {
 		out.CodeVersion = m.Order().RecoveryCode().Version
 	}
 	if out.Governs {
-		out.NextLevel = nextLevel(s)
+		out.NextLevel = nextLevel(s, r.box.Ledger.NextLevel())
 		if out.EarlierCodes, err = r.from.EarlierCodes(m); err != nil {
 			return api.County{}, err
 		}
@@ -90,15 +89,12 @@ func (r *Reporter) alone(lang string) api.County {
 	if state := r.from.JoinState(); state.ZH != "" {
 		out.Problem = words.In(state, lang)
 	}
-	if out.Level < envelope.Level {
-		out.NextLevel = envelope.Level
-	}
+	out.NextLevel = r.box.Ledger.NextLevel()
 	return out
 }
 
-// nextLevel is the newest that every member knows, 0 when it is in force.
-func nextLevel(s cluster.Status) uint16 {
-	next := uint16(envelope.Level)
+// nextLevel is the newest up to next that every member knows, 0 when it is in force.
+func nextLevel(s cluster.Status, next uint16) uint16 {
 	for _, b := range s.Boxes {
 		if b.StandingName() == "active" {
 			next = min(next, b.Box.MaxLevel)

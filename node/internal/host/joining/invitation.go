@@ -56,6 +56,9 @@ func (j *Joiner) TryToken(ctx context.Context, in api.SetupToken) (api.SetupInvi
 			level,
 		)}
 	}
+	if level < envelope.BaselineLevel {
+		return api.SetupInvitation{}, words.Refusal("older_county")
+	}
 	return api.SetupInvitation{Organisation: token.Organisation, OlderCounty: level < envelope.Level}, nil
 }
 

@@ -73,6 +73,7 @@ func New(box *assembly.Box, o Options) *County {
 		Disk:           box.Ledger.Disk,
 		Services:       map[string]cluster.Service{},
 		Needs:          box.Custody.NeededLevel,
+		Level:          box.Ledger.OwnLevel,
 		Expect:         box.Ledger.ExpectLevel,
 		LogEntries:     o.LogEntries,
 		Window:         box.Features.Citizens.JoinWindow,

@@ -31,7 +31,7 @@ type nodeCounty struct {
 	upgrading  func() bool
 }
 
-func (c nodeCounty) Members() (all []Member) {
+func (c nodeCounty) Members(next uint16) (all []Member) {
 	m := c.membership.Member()
 	if m == nil || m.Removed() {
 		return nil
@@ -40,7 +40,7 @@ func (c nodeCounty) Members() (all []Member) {
 	county, _ := order.County()
 	for _, member := range order.Members() {
 		if origin := member.Box.Origin(); member.Ended == 0 {
-			all = append(all, Member{Origin: origin, Organisation: member.Box.Organisation, Upgraded: member.Box.MaxLevel >= envelope.Level,
+			all = append(all, Member{Origin: origin, Organisation: member.Box.Organisation, Upgraded: member.Box.MaxLevel >= next,
 				Decides: order.Seat(county.Organisation).Origin == origin, Governs: order.Governs(origin)})
 		}
 	}
@@ -68,8 +68,8 @@ func (c nodeCounty) CatchUp(ctx context.Context) error {
 	return m.CatchUp(ctx)
 }
 
-func (c nodeCounty) Raise(ctx context.Context) error {
-	return c.governor.RaiseLevel(ctx, envelope.Level, false)
+func (c nodeCounty) Raise(ctx context.Context, level uint16) error {
+	return c.governor.RaiseLevel(ctx, level, false)
 }
 
 func (c nodeCounty) Upgrading() bool { return c.upgrading() }

@@ -34,8 +34,9 @@ var reasons = []struct {
 func stamp(ms int64) string { return time.UnixMilli(ms).In(words.ChinaTime).Format("2006-01-02 15:04") }
 
 // describe puts a plan into words. name gives the name of an organisation.
-func describe(plan Plan, now int64, mayPostpone bool, name func(string) string, lang string) *api.LevelPlan {
-	out := &api.LevelPlan{Level: envelope.Level, At: plan.At, Waits: []api.LevelWait{}, MayPostpone: mayPostpone}
+func describe(plan Plan, level uint16, now int64, governs bool, name func(string) string, lang string) *api.LevelPlan {
+	final := level > envelope.BaselineLevel
+	out := &api.LevelPlan{Level: level, At: plan.At, Waits: []api.LevelWait{}, MayPostpone: governs && final}
 	for _, reason := range reasons {
 		organisations := plan.Waits[reason.Reason]
 		if len(organisations) == 0 {
@@ -54,15 +55,20 @@ func describe(plan Plan, now int64, mayPostpone bool, name func(string) string, 
 	var text domain.Text
 	switch when := stamp(plan.At); {
 	case len(plan.Waits) == 0:
-		text = words.Format("第 %d 级规则将于 %s 自动启用。此后不能再退回升级前的版本。",
-			"Rules level %d comes into force by itself on %s. After that the upgrade cannot be taken back.", out.Level, when)
+		text = words.Format("第 %d 级规则将于 %s 自动启用。", "Rules level %d comes into force by itself on %s.", level, when)
 	case plan.At <= now:
-		text = words.Format("第 %d 级规则还在等待，条件一具备就会自动启用。此后不能再退回升级前的版本。",
-			"Rules level %d comes into force by itself as soon as nothing holds it up. After that the upgrade cannot be taken back.", out.Level)
+		text = words.Format("第 %d 级规则还在等待，条件一具备就会自动启用。",
+			"Rules level %d comes into force by itself as soon as nothing holds it up.", level)
 	default:
-		text = words.Format("第 %d 级规则还在等待，条件具备后自动启用，最早在 %s。此后不能再退回升级前的版本。",
-			"Rules level %d is waiting, and then comes into force by itself, on %s at the earliest. "+
-				"After that the upgrade cannot be taken back.", out.Level, when)
+		text = words.Format("第 %d 级规则还在等待，条件具备后自动启用，最早在 %s。",
+			"Rules level %d is waiting, and then comes into force by itself, on %s at the earliest.", level, when)
+	}
+	if final {
+		text.ZH += "此后不能再退回升级前的版本。"
+		text.EN += " After that the upgrade cannot be taken back."
+	} else {
+		text.ZH += "在此之前，部分功能不能使用。"
+		text.EN += " Until then, some features are off."
 	}
 	out.Text = words.In(text, lang)
 	return out

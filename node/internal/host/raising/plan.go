@@ -61,6 +61,18 @@ func decide(now int64, boxes []standing) Plan {
 	return plan
 }
 
+// decideBaseline is the rule for the baseline's level. The previous release reads that too, so no date and no clock matter.
+func decideBaseline(now int64, boxes []standing) Plan {
+	plan := Plan{At: now, Waits: map[Reason][]string{}}
+	for _, b := range boxes {
+		b.justRestored = false
+		if why := b.holdsUp(); why != "" && why != clockUnsure {
+			plan.Waits[why] = append(plan.Waits[why], b.Organisation)
+		}
+	}
+	return plan
+}
+
 func (b standing) holdsUp() Reason {
 	switch {
 	case b.awaitsCounty:

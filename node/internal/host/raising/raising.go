@@ -1,10 +1,11 @@
-// Package raising brings the newest rules level into force once every box has run its release for a week.
+// Package raising brings the next rules level into force. The baseline's level needs only that every box knows it, answers
+// and is not being upgraded. The newest level also waits until every box has run its release for a week.
 //
 // Each box counts its own time in level.json, and a pause counts for one day at most. The box that holds the county's
 // seat asks all others, and decides only by the answers that it has just got: a silent box may have been downgraded. A
 // postponement (level_not_before in box.json) only grows, and travels with question and answer. None of this enters the
 // Raft log, so older releases never meet it. A standalone box is a county of one, but waits while it is meant to join
-// an older county.
+// a county of the previous release.
 package raising
 
 import (
@@ -44,26 +45,27 @@ const (
 type Member struct {
 	Origin       envelope.Hash
 	Organisation string
-	Upgraded     bool // The county's order says that it knows the newest level.
+	Upgraded     bool // The county's order says that it knows the next level.
 	Decides      bool // It holds the county's seat.
 	Governs      bool // It decides, or is the standby of the box that does.
 }
 
 // Question is what the deciding box says when it asks another for its Report. Other releases read it.
 type Question struct {
-	NotBefore int64 `json:"not_before,omitempty"`
-	Plan      *Plan `json:"plan,omitempty"`
+	Level     uint16 `json:"level,omitempty"` // to be raised; release 0.5 names none, and means its own
+	NotBefore int64  `json:"not_before,omitempty"`
+	Plan      *Plan  `json:"plan,omitempty"`
 }
 
 // County is what lies around the box.
 type County interface {
 	// Members lists the active boxes, this one included. It is empty while the box is in no county or does not know it.
-	Members() []Member
+	Members(next uint16) []Member
 	Ask(ctx context.Context, box envelope.Hash, q Question) (Report, error)
 	// CatchUp returns once the box has applied all that its county has agreed on.
 	CatchUp(ctx context.Context) error
-	// Raise brings the newest level into force, in the county or on a standalone box.
-	Raise(ctx context.Context) error
+	// Raise brings a level into force, in the county or on a standalone box.
+	Raise(ctx context.Context, level uint16) error
 	// Upgrading reports whether this box is installing a release or taking one back.
 	Upgrading() bool
 }
@@ -104,6 +106,7 @@ func (r *Raiser) turn(ctx context.Context) error {
 		return nil
 	}
 	unsaved := r.count()
+	next := r.box.NextLevel()
 	members, self := r.members()
 	if !self.Decides {
 		r.keep(nil)
@@ -112,7 +115,7 @@ func (r *Raiser) turn(ctx context.Context) error {
 	if err := r.askAll(ctx, members); err != nil {
 		return errors.Join(unsaved, err)
 	}
-	return errors.Join(unsaved, r.raiseIfDue(ctx))
+	return errors.Join(unsaved, r.raiseIfDue(ctx, next))
 }
 
 // count goes on at any level, since a standalone box may yet join a county at a lower one.
@@ -128,12 +131,12 @@ func (r *Raiser) count() error {
 
 // members returns the boxes that count, and this one among them. It returns none if there is nothing to raise.
 func (r *Raiser) members() (all []Member, self Member) {
-	if r.box.SetupNeeded() || r.box.IsTrial() || r.box.Level() >= envelope.Level {
+	if r.box.SetupNeeded() || r.box.IsTrial() || r.box.NextLevel() == 0 {
 		return nil, self
 	}
 	all = []Member{{Origin: r.box.ID.Origin(), Organisation: r.box.Organisation(), Upgraded: true, Decides: true, Governs: true}}
 	if r.box.InCounty() {
-		all = r.county.Members()
+		all = r.county.Members(r.box.NextLevel())
 	}
 	i := slices.IndexFunc(all, func(m Member) bool { return m.Origin == r.box.ID.Origin() })
 	if i < 0 {
@@ -160,7 +163,7 @@ func (r *Raiser) report() Report {
 
 // askAll replaces the answers, and takes over a postponement that another box remembers.
 func (r *Raiser) askAll(ctx context.Context, members []Member) error {
-	question := Question{NotBefore: r.notBefore()}
+	question := Question{Level: r.box.NextLevel(), NotBefore: r.notBefore()}
 	if plan, self, found := r.plan(); found && self.Decides {
 		for why, boxes := range plan.Waits {
 			plan.Waits[why] = boxes[:min(len(boxes), mostNamed)]
@@ -212,7 +215,7 @@ func (r *Raiser) askSoon() {
 
 // Answer is the other end of County.Ask. Only the box that decides is believed.
 func (r *Raiser) Answer(from envelope.Hash, q Question) Report {
-	if slices.ContainsFunc(r.county.Members(), func(m Member) bool { return m.Origin == from && m.Decides }) {
+	if slices.ContainsFunc(r.county.Members(q.Level), func(m Member) bool { return m.Origin == from && m.Decides }) {
 		if err := r.keepNotBefore(q.NotBefore); err != nil {
 			r.box.Log.Warn("the postponement of the rules level is not saved", "err", err)
 		}
@@ -220,7 +223,11 @@ func (r *Raiser) Answer(from envelope.Hash, q Question) Report {
 		r.told, r.toldAt = q.Plan, r.box.Clock.Elapsed()
 		r.mu.Unlock()
 	}
-	return r.report()
+	report := r.report()
+	if q.Level == 0 { // Release 0.5 waits a week for its own level, and this box's upgrade must not begin that week anew.
+		report.Ran = Week.Milliseconds()
+	}
+	return report
 }
 
 // plan returns the plan as this box knows it. There is none if it has nothing to raise.
@@ -229,11 +236,15 @@ func (r *Raiser) plan() (plan Plan, self Member, found bool) {
 	if members == nil {
 		return plan, self, false
 	}
-	own := r.report()
+	own, next := r.report(), r.box.NextLevel()
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	if !self.Decides && r.told != nil && r.box.Clock.Elapsed()-r.toldAt < toldFor {
-		return Plan{At: max(r.told.At, own.NotBefore), Waits: r.told.Waits}, self, true
+		plan = *r.told
+		if next > envelope.BaselineLevel {
+			plan.At = max(plan.At, own.NotBefore)
+		}
+		return plan, self, true
 	}
 	var boxes []standing
 	for _, m := range members {
@@ -248,47 +259,38 @@ func (r *Raiser) plan() (plan Plan, self Member, found bool) {
 		}
 	}
 	now, _ := r.box.Clock.Now()
+	if next == envelope.BaselineLevel {
+		return decideBaseline(now, boxes), self, true
+	}
 	return decide(now, boxes), self, true
 }
 
-// mediationOfOlderCounty is the newest version of the kind at level 1, which 1f844c2 did not have yet.
-const mediationOfOlderCounty = 3
+// awaitsCounty reports whether the box is joining a county, or was set up to share one with the previous release.
+func (r *Raiser) awaitsCounty() bool { return r.box.AwaitsOlderCounty() || r.box.Joining().ZH != "" }
 
-// awaitsCounty reports whether the box is joining a county, or was set up to share one with an earlier release.
-// No release stores that choice, but it shows in the kinds with which the box began: only such a box adopted
-// those of level 1 although its release knew more.
-func (r *Raiser) awaitsCounty() bool {
-	var first uint32
-	for _, def := range r.box.Policy.Load().Definitions {
-		if def.ID == records.KindMediation && (first == 0 || def.Version < first) {
-			first = def.Version
-		}
-	}
-	return first == mediationOfOlderCounty || r.box.Joining().ZH != ""
-}
-
-func (r *Raiser) due() bool {
+// due is false if the level has risen since the boxes were asked about next.
+func (r *Raiser) due(next uint16) bool {
 	plan, self, found := r.plan()
 	now, _ := r.box.Clock.Now()
-	return found && self.Decides && plan.due(now)
+	return found && self.Decides && plan.due(now) && r.box.NextLevel() == next
 }
 
-func (r *Raiser) raiseIfDue(ctx context.Context) error {
+func (r *Raiser) raiseIfDue(ctx context.Context, next uint16) error {
 	r.deciding.Lock()
 	defer r.deciding.Unlock()
-	if !r.due() {
+	if !r.due(next) {
 		return nil
 	}
 	if r.box.InCounty() { // A box that is behind, as after it lost its store, may not know all members.
-		if err := r.county.CatchUp(ctx); err != nil || !r.due() {
+		if err := r.county.CatchUp(ctx); err != nil || !r.due(next) {
 			return err
 		}
 	}
-	err := r.county.Raise(ctx)
-	if err != nil && r.box.Level() < envelope.Level {
+	err := r.county.Raise(ctx, next)
+	if err != nil && r.box.Level() < next {
 		return err
 	}
-	return errors.Join(err, r.box.AuditSystem(audit.Entry{Action: "county_level", Object: strconv.Itoa(envelope.Level), Result: "ok",
+	return errors.Join(err, r.box.AuditSystem(audit.Entry{Action: "county_level", Object: strconv.Itoa(int(next)), Result: "ok",
 		Role: domain.RoleBox, Organisation: r.box.Organisation()}))
 }
 
@@ -298,7 +300,7 @@ func (r *Raiser) PostponeLevel() (until string, err error) {
 	defer r.deciding.Unlock()
 	plan, self, found := r.plan()
 	switch {
-	case !found:
+	case !found || r.box.NextLevel() == envelope.BaselineLevel:
 		return "", words.Refusal("nothing_to_postpone")
 	case !self.Governs:
 		return "", words.Refusal("county_postpones")
@@ -334,5 +336,5 @@ func (r *Raiser) LevelPlan(lang string) *api.LevelPlan {
 		return nil
 	}
 	now, _ := r.box.Clock.Now()
-	return describe(plan, now, self.Governs, r.box.Policy.Load().Name, lang)
+	return describe(plan, r.box.NextLevel(), now, self.Governs, r.box.Policy.Load().Name, lang)
 }

@@ -56,18 +56,10 @@ func loadStopwatch(dir, release string) (*stopwatch, error) {
 	case err != nil:
 		return s, err
 	case kept.Release != release:
-		return s, BeginAgain(dir) // Otherwise that release would go on from its count if the box went back at once.
+		return s, os.Remove(s.path) // Otherwise that release would go on from its count if the box went back at once.
 	}
 	s.run, s.saved = kept, kept
 	return s, nil
-}
-
-// BeginAgain drops the count of the box in dir, which is not being counted at the moment.
-func BeginAgain(dir string) error {
-	if err := os.Remove(filepath.Join(dir, records.LevelFile)); !errors.Is(err, fs.ErrNotExist) {
-		return err
-	}
-	return nil
 }
 
 // read takes a reading of a clock that is believed. elapsed is from a clock that nobody can set.

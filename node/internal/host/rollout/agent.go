@@ -29,6 +29,8 @@ import (
 type Box interface {
 	Level() uint16
 	Ready() bool // as /readyz says
+	// Obstacle says what must happen in the county before this release can work there in full, or is the zero text.
+	Obstacle() domain.Text
 	Room(bytes int64) error
 	LastBackup() (int64, error)
 	HurryNightly() error
@@ -99,7 +101,10 @@ const (
 	nudgeEvery  = 20 * time.Second
 )
 
-// One release before the baseline has an installer, and this release keeps no data fit for it. That installer stays on the machine,
+// baselineVersion is the first release that knows envelope.BaselineLevel.
+const baselineVersion = "2027.01.09.2448+g60224317"
+
+// Release 0.3 has an installer, and this release keeps no data fit for it. That installer stays on the machine,
 // and refuses to go back only if the service names a higher rules level than before. So the service names one.
 const (
 	outdatedRelease = "35a668dc"
@@ -116,7 +121,10 @@ func New(o Options) *Agent {
 	if strings.HasSuffix(before.Version, outdatedRelease) {
 		before.Level = aboveOutdated
 	}
-	a.running = upgrade.Running{Instance: rand.Text(), Level: before.Level}
+	a.running = upgrade.Running{Instance: rand.Text(), Level: before.Level, ReadBefore: before.ReadBefore}
+	if before.Version != o.Version && upgrade.Compare(before.Version, baselineVersion) >= 0 {
+		a.running.ReadBefore = envelope.BaselineLevel
+	}
 	return a
 }
 
@@ -159,11 +167,14 @@ func (a *Agent) turn() error {
 	if a.try.id == root.Request {
 		a.try = attempt{}
 	}
-	if root.Busy() || a.running.Beat == 0 || a.o.Box.Level() > a.running.Level {
+	if root.Busy() || a.running.Beat == 0 || a.level() > a.running.Level {
 		err = a.beat()
 	}
 	switch {
 	case root.Busy():
+		if why := a.o.Box.Obstacle(); why.EN != "" {
+			err = errors.Join(err, errors.New(why.EN)) // The log keeps the reason after the previous release is back.
+		}
 		return errors.Join(err, a.nudge(root.Request)) // in case it was killed
 	case a.try.step == backingUp:
 		return errors.Join(err, a.awaitBackup())
@@ -176,14 +187,23 @@ func (a *Agent) turn() error {
 	return errors.Join(err, os.RemoveAll(filepath.Join(a.dir, upgrade.RequestFile)), a.dropInstalled())
 }
 
-// beat tells the installer how the box is.
+// level is the rules level that the service names. The installer refuses to go back once that has risen,
+// so it does not rise for a level that the previous program reads.
+func (a *Agent) level() uint16 {
+	if level := a.o.Box.Level(); level > a.running.ReadBefore {
+		return max(level, a.running.Level)
+	}
+	return a.running.Level
+}
+
+// beat tells the installer how the box is. Beside an obstacle it is not ready, which has every installer take the upgrade back.
 func (a *Agent) beat() error {
 	backup, err := a.o.Box.LastBackup()
 	if err != nil {
 		return err
 	}
 	next := upgrade.Running{Version: a.o.Version, Instance: a.running.Instance, Beat: a.running.Beat + 1, Backup: backup,
-		Ready: a.o.Box.Ready(), Linked: a.o.Box.Linked(), Level: max(a.running.Level, a.o.Box.Level())}
+		Ready: a.o.Box.Ready() && a.o.Box.Obstacle().ZH == "", Linked: a.o.Box.Linked(), Level: a.level(), ReadBefore: a.running.ReadBefore}
 	if err := a.save(upgrade.RunningFile, next); err != nil {
 		return err
 	}
@@ -264,6 +284,9 @@ func (a *Agent) state() (s upgrade.State, busy bool, err error) {
 		s = upgrade.State{Request: a.try.id, Step: a.try.step, At: a.try.since.UnixMilli(), Message: a.try.message}
 		return s, a.try.step != upgrade.Refused, err
 	}
+	if why := a.o.Box.Obstacle(); s.Busy() && why.ZH != "" { // The installer knows only that the box is not ready.
+		s.Message = health.Say("%[1]s。本次升级将被撤回。", "This upgrade is being taken back: %[2]s.", why.ZH, why.EN)
+	}
 	return s, s.Busy(), err
 }
 
@@ -285,6 +308,9 @@ func (a *Agent) idle() error {
 func (a *Agent) installable() error {
 	if err := a.idle(); err != nil {
 		return err
+	}
+	if why := a.o.Box.Obstacle(); why.ZH != "" {
+		return upgrade.Refuse("%[1]s。本机没有任何改动。", "Nothing was installed: %[2]s.", why.ZH, why.EN)
 	}
 	m, _, err := a.staged()
 	if err != nil {

@@ -23,6 +23,7 @@ import (
 
 	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/node/api"
+	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/core/jobs"
 	"github.com/fengqiao/fengqiao/node/internal/lib/errs"
 	"github.com/fengqiao/fengqiao/node/unstable/upgrade"
@@ -30,7 +31,7 @@ import (
 
 // These tests run real agents and real installers on the clock of synctest. The boxes, their lines and systemd are stand-ins.
 
-const old, next = "2026.1.1.9+gaaaa", "2026.1.2.10+gbbbb"
+const old, next = "2026.1.1.9+gaaaa", "2028.1.2.10+gbbbb"
 
 type world struct {
 	*testing.T
@@ -47,9 +48,9 @@ type box struct {
 	agent          atomic.Pointer[Agent]
 	stop           func()
 
-	cut, released, rejects, full, noSheet, driveOut, noInstaller atomic.Bool
+	cut, released, rejects, full, noSheet, driveOut, noInstaller, besideOutdated atomic.Bool
 
-	backup, starts, carried, cutAfter atomic.Int64
+	backup, starts, carried, cutAfter, level atomic.Int64
 }
 
 func (w *world) check(err error) {
@@ -120,13 +121,20 @@ func (b *box) systemctl(_ context.Context, args ...string) error {
 
 func (b *box) origin() (h envelope.Hash) { copy(h[:], b.name); return h }
 
-func (b *box) Level() uint16                { return 2 }
+func (b *box) Level() uint16                { return uint16(max(b.level.Load(), 2)) }
 func (b *box) Ready() bool                  { return true }
 func (b *box) LastBackup() (int64, error)   { return b.backup.Load(), nil }
 func (b *box) Ordered(string) error         { return nil }
 func (b *box) Linked() bool                 { return len(b.w.boxes) > 1 && !b.cut.Load() }
 func (b *box) MayGovern() bool              { return len(b.w.boxes) > 1 && b == b.w.boxes[0] }
 func (b *box) Governs(h envelope.Hash) bool { return h == b.w.boxes[0].origin() }
+
+func (b *box) Obstacle() domain.Text {
+	if b.besideOutdated.Load() {
+		return domain.Text{ZH: "请先升级店口镇", EN: "upgrade Diankou first"}
+	}
+	return domain.Text{}
+}
 
 func (b *box) Room(int64) error {
 	if b.full.Load() {
@@ -396,8 +404,18 @@ func TestLoneBox(t *testing.T) {
 	})
 }
 
-func TestWayBackEndsAtTheBaseline(t *testing.T) {
-	for packaged, refusal := range map[string]string{"2026.1.1.9+gc2a23a44": "", "2026.1.1.9+g35a668dc": "cannot be taken back"} {
+func TestWayBackEndsAtALevelThatThePreviousReleaseDoesNotRead(t *testing.T) {
+	for _, c := range []struct {
+		packaged string
+		raised   int64
+		refusal  string
+	}{
+		{baselineVersion, envelope.BaselineLevel, ""},
+		{baselineVersion, envelope.Level, "cannot be taken back"},
+		{"2027.01.04.2011+gc2a23a44", envelope.BaselineLevel, "cannot be taken back"},
+		{"2026.12.29.1333+g35a668dc", 0, "cannot be taken back"},
+	} {
+		packaged, refusal := c.packaged, c.refusal
 		inWorld(t, []string{"alone"}, func(w *world) {
 			b := w.boxes[0]
 			b.packaged = packaged
@@ -406,6 +424,8 @@ func TestWayBackEndsAtTheBaseline(t *testing.T) {
 			_, err := b.agent.Load().Install()
 			w.check(err)
 			time.Sleep(3 * time.Minute)
+			b.level.Store(c.raised)
+			time.Sleep(time.Minute)
 			w.check(b.systemctl(w.Context(), "restart")) // A later start no longer sees which release came before.
 			time.Sleep(time.Minute)
 			err, want := b.installer().Back(w.Context()), packaged
@@ -418,6 +438,29 @@ func TestWayBackEndsAtTheBaseline(t *testing.T) {
 			}
 		})
 	}
+}
+
+func TestUpgradeBesideAnOutdatedBoxIsTakenBackOrRefused(t *testing.T) {
+	inWorld(t, []string{"alone"}, func(w *world) {
+		b := w.boxes[0]
+		w.check(b.stage(w.file(w.key, next, runtime.GOARCH)))
+		_, err := b.agent.Load().Install()
+		w.check(err)
+		for b.starts.Load() < 2 {
+			time.Sleep(100 * time.Millisecond)
+		}
+		b.besideOutdated.Store(true) // Only the new program objects.
+		if s := b.status(); !s.Busy || !strings.Contains(s.Message, "upgrade Diankou first") {
+			w.Errorf("during the trial: %+v", s)
+		}
+		time.Sleep(time.Minute)
+		if s := b.status(); s.Running != old || !s.Trouble {
+			w.Errorf("afterwards: %+v", s)
+		}
+		if _, err := b.agent.Load().Install(); !strings.Contains(fmt.Sprint(err), "upgrade Diankou first") {
+			w.Errorf("a box that knows the obstacle: %v", err)
+		}
+	})
 }
 
 func TestStoredSample(t *testing.T) {

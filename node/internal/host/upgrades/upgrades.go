@@ -11,8 +11,10 @@ import (
 	"github.com/fengqiao/fengqiao/cluster"
 	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/node/api"
+	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/assembly"
 	"github.com/fengqiao/fengqiao/node/internal/core/policy"
+	"github.com/fengqiao/fengqiao/node/internal/host/fleet"
 	"github.com/fengqiao/fengqiao/node/internal/host/membership"
 	"github.com/fengqiao/fengqiao/node/internal/host/rollout"
 )
@@ -42,6 +44,13 @@ func (b upgradedBox) Level() uint16 {
 		return 0
 	}
 	return b.Box.Ledger.Level()
+}
+
+func (b upgradedBox) Obstacle() domain.Text {
+	if all := fleet.Obstacles(b.Box, b.county); len(all) > 0 {
+		return all[0]
+	}
+	return domain.Text{}
 }
 
 func (b upgradedBox) Room(bytes int64) error { return b.Ledger.Room(bytes) }

@@ -33,7 +33,6 @@ func (w *Window) boxes() http.Handler {
 	start := rand.Text()
 	return http.HandlerFunc(func(out http.ResponseWriter, r *http.Request) {
 		out.Header().Set(wire.HeaderStart, start)
-		out.Header().Set(wire.HeaderLinks, "1")
 		out.Header().Set(wire.HeaderTasks, "1")
 		out.Header().Set(wire.HeaderClock, strconv.FormatInt(w.now().UnixMilli(), 10))
 		limit := int64(maxFromBox)

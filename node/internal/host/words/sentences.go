@@ -93,9 +93,9 @@ var sentences = map[string]domain.Text{
 	},
 	"older_county": {
 		ZH: "本机已用上新一级规则，县里还没有启用，本机的内容进不去，没有做任何改动；" +
-			"请县里先升级各机。满七天后新规则自动启用，也可以在县里的“县级联网”页提前启用；之后再加入",
+			"请县里先升级各机，等新规则启用后再加入；启用时间见县里的“县级联网”页",
 		EN: "this box uses newer rules than the county has in force, so its records could not come in; nothing was changed. " +
-			"Upgrade the county's boxes. The rules come into force there after seven days, or earlier on its page County; then join again",
+			"Upgrade the county's boxes, and join again once the rules are in force there. Its page County says when",
 	},
 	"no_answer":       {ZH: "入网码中的地址都没有应答，请检查线路和县中心的端口", EN: "no address in the token answers; check the line and the county's port"},
 	"token_group":     {ZH: "这串码有一组打错了，请对照原文再输一遍", EN: "one group of the code is mistyped, compare it with the original"},

@@ -57,7 +57,7 @@ func Explain(err error) error {
 
 // UpgradeFirst names a box whose release is older than the baseline.
 func UpgradeFirst(organisation string) domain.Text {
-	return Format("请先升级 %s 的机器：它的版本太旧", "upgrade the box of %s first: its release is too old", organisation)
+	return Format("请先升级 %s 的机器：它的版本早于 0.5", "upgrade the box of %s first: its release is older than 0.5", organisation)
 }
 
 // Describe says an error in a language, or in both for "". It is empty for nil.

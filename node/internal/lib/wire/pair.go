@@ -42,7 +42,6 @@ const (
 	HeaderClock  = "Fengqiao-Clock"  // of the window, Unix ms
 	HeaderStart  = "Fengqiao-Start"  // changes whenever the window starts
 	HeaderTasks  = "Fengqiao-Tasks"  // The portal has the page for a unit's task.
-	HeaderLinks  = "Fengqiao-Links"  // always present; without it a box of c2a23a44 gives out no links
 	HeaderTenant = "Fengqiao-Tenant" // for whom the window's own key asks
 )
 

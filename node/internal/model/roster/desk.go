@@ -74,7 +74,7 @@ func (v *Viewer) deskNote(shift *domain.Record, acc *policy.Account) string {
 		return v.view.Say("没有账号，只能电话联系", "no login; telephone them")
 	case !borrowsDesk(p, acc, shift.Custodian) || !putOnByAnother(shift, acc):
 		return ""
-	case p.NeedLevel(domain.LevelShiftDesk) != nil:
+	case !p.HasLevel(domain.LevelShiftDesk):
 		return v.view.Say("当班时能看、能收告警；启用新规则后才能办理", "reads and hears alarms on this shift; can act once the newer rules are in force")
 	}
 	return v.view.Say("当班时有值班员权限", "has the duty officer's rights on this shift")

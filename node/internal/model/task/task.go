@@ -145,9 +145,10 @@ func (t Task) Private() bool { return released.Withheld(t.Def, t.Record) || inta
 // Redo reports whether the unit is asked to do again what it had reported as done.
 func (t Task) Redo() bool { return t.Work.Step == "reopen" || t.Work.Step == "call_back" }
 
-// Answerable reports whether somebody without an account can answer a task.
+// Answerable reports whether somebody without an account can answer a task. No link or reply code is given out
+// while the answer would be refused.
 func Answerable(p *policy.Policy, t Task) bool {
-	return t.Def.ID == records.KindEvent && !t.Private() && p.NeedLevel(domain.LevelUnitAnswers) == nil
+	return t.Def.ID == records.KindEvent && !t.Private() && p.HasLevel(domain.LevelUnitAnswers)
 }
 
 // Answers returns what the unit has done or said since it was last asked for work, also through the desk, the oldest first.

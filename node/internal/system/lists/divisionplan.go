@@ -155,16 +155,10 @@ func (b *Lists) explainPlan(plan *divisionPlan, lang string) api.DivisionCounts 
 			"Rows skipped because others maintain them: %d (%s). The county imports itself and its townships. "+
 				"Another township's villages are imported there or at the county.", counts.Skipped, names)
 	}
-	switch {
-	case counts.Sent == 0:
-	case b.Ledger.Policy.Load().NeedLevel(domain.LevelFacts) == nil:
+	if counts.Sent > 0 {
 		note("其中 %d 个村（社区）交给所属乡镇的机器录入：在线的随即录入，其余的在加入或恢复联网时录入，之后才在这里显示。",
 			"Villages that go to their townships' boxes: %d. Each box enters them as soon as it has joined and is on the line, "+
 				"and then they appear here.", counts.Sent)
-	default:
-		note("其中 %d 个村（社区）要等全县启用第 3 级规则后才交给所属乡镇。在此之前，各乡镇可以自己导入同一个文件。",
-			"Villages that go to their townships once the county has brought rules level 3 into force: %d. "+
-				"Until then, each township can import the same file itself.", counts.Sent)
 	}
 	return counts
 }

@@ -36,7 +36,6 @@ func (b *People) DescribeSession(s *Session, c policy.Caller) api.Session {
 		own := seal.Derive(b.Ledger.ID.BoxKey(), "browser/"+s.User.String()+s.BreakGlass)
 		out.Seal = hex.EncodeToString(own[:])
 	}
-	out.SealTagged = true
 	out.Grants = v.Grants(b.Views.CallerOf(acc).Grants) // The pages choose their buttons by these, so a shift's role is among them.
 	return out
 }

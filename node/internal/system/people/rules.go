@@ -21,11 +21,9 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/lib/errs"
 )
 
-// A tenant's rules are a second record of the kind sign_in. Facts would
-// not do: below rules level 3 a replacement box lacks them, and the second factor would silently be off.
+// A tenant's rules are a second record of the kind sign_in.
 
-// extraFoundingRules, in box.json, holds what the wizard chose until the box knows that kind. A box that is founded for
-// an older county learns it only by joining.
+// extraFoundingRules, in box.json, holds what the wizard chose until that record is written.
 const extraFoundingRules = "sign_in_rules"
 
 const shortestAge, longestAge = 30, 730 // days
@@ -88,9 +86,6 @@ func (b *People) putRules(c *route.Call, in SignInRules) (SignInRules, error) {
 		return in, errs.Wrong("password_days", "invalid", "密码有效期为 30 到 730 天，不限期则不填",
 			"A password lasts 30 to 730 days. Leave it empty for no limit.")
 	}
-	if err := p.NeedKind(kindSignIn); err != nil {
-		return in, err
-	}
 	b.factors.Lock()
 	defer b.factors.Unlock()
 	if err := b.keepRules(c.Context, p.TenantOfCaller(c.Caller), in); err != nil {
@@ -136,9 +131,6 @@ func (b *People) FoundRules(secondFactor bool) error {
 // Rules that the tenant has already are kept.
 func (b *People) storeFoundingRules(ctx context.Context) error {
 	if b.Ledger.ID.Extra(extraFoundingRules) == "" || b.Ledger.SetupNeeded() || !b.Ledger.HoldsSeat(b.Ledger.Organisation()) {
-		return nil
-	}
-	if _, _, known := b.Ledger.Policy.Load().Kind(kindSignIn); !known {
 		return nil
 	}
 	b.factors.Lock()

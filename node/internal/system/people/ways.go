@@ -109,11 +109,7 @@ func (b *People) prepareWays(c *route.Call, in *SignInWays) error {
 		return errs.ErrForbidden // a guest's
 	}
 	in.tidy()
-	waits := p.NeedKind(kindSignIn)
-	if in.Base != "" { // A box of level 2 that stands in would bind with the empty Entry, which some servers accept with any password.
-		waits = cmp.Or(waits, p.NeedLevel(domain.LevelFacts))
-	}
-	if err := cmp.Or(waits, b.Ledger.Dialer().Refusal()); err != nil {
+	if err := b.Ledger.Dialer().Refusal(); err != nil {
 		return err
 	}
 	was, err := b.ownWays()

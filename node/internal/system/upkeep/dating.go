@@ -15,7 +15,6 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/core/policy"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
 	"github.com/fengqiao/fengqiao/node/internal/core/timesource"
-	"github.com/fengqiao/fengqiao/node/internal/lib/errs"
 )
 
 // While the clock is unsure matters get no number, and their steps may bear a wrong date. Both are made
@@ -128,7 +127,7 @@ func (b *Upkeep) wrongStep(r *domain.Record, now int64) (wrong envelope.OpID, fo
 
 // date gives a matter the number that it lacks, and has its wrong times count from now.
 func (b *Upkeep) date(ctx context.Context, id envelope.RecordID) error {
-	err := b.Matters.Transact(ctx, func(t *matter.Turn) error {
+	return b.Matters.Transact(ctx, func(t *matter.Turn) error {
 		r, err := t.Record(id)
 		if err != nil {
 			return err
@@ -145,9 +144,4 @@ func (b *Upkeep) date(ctx context.Context, id envelope.RecordID) error {
 		}
 		return t.Renumber(r, r.Number, now, inputs)
 	})
-	var refusal *errs.Refusal
-	if errors.As(err, &refusal) && refusal.Verdict.Reason == domain.ReasonMerged {
-		return nil // by the rules of level 1 it takes no step as long as it is merged
-	}
-	return err
 }
