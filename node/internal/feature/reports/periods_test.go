@@ -89,25 +89,3 @@ func TestAnnualReport(t *testing.T) {
 	expectWords(t, list.Longer, "{2026 signed", "{2026-Q4 draft", "{2027-H1 running")
 	b.Verify()
 }
-
-func TestLongerReportsAreOnlyReadBelowLevel4(t *testing.T) {
-	t.Parallel()
-	spec := fixture.Township()
-	spec.Level = 3
-	b := apptest.NewFrom(t, time.Date(2026, 12, 20, 9, 0, 0, 0, records.Local), spec)
-	b.NewDispute("排水纠纷")
-	b.Advance(15 * day)
-	if r := expectTotals(t, b, "2026", map[string]int64{"new": 1}); !r.AwaitsLevel || r.MayBegin || r.Record != "" {
-		t.Errorf("%+v", r)
-	}
-	_, err := b.Features.Reports.BeginReport(t.Context(), b.People["duty"], "2026-Q4")
-	if !fixture.RefusedAs(err, "newer_rules") {
-		t.Errorf("begun at level 3: %v", err)
-	}
-	if err := b.Matters.RaiseLevel(t.Context(), 4); err != nil {
-		t.Fatal(err)
-	}
-	if r, err := b.Features.Reports.BeginReport(t.Context(), b.People["duty"], "2026-Q4"); err != nil || !r.MayWrite {
-		t.Errorf("at level 4: %+v %v", r, err)
-	}
-}

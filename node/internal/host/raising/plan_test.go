@@ -127,8 +127,9 @@ func TestStoredSampleOfTheCount(t *testing.T) {
 func TestStoredSampleOfTheMessages(t *testing.T) {
 	t.Parallel()
 	for sample, want := range map[string]any{
-		`{"not_before":5,"plan":{"at":7,"waits":{"silent":["330681104"]}}}`: &Question{5, &Plan{7, map[Reason][]string{silent: {"330681104"}}}},
-		`{"ran_ms":3,"not_before":5,"upgrading":true,"unsure":true}`:        &Report{3, 5, true, true},
+		`{"not_before":5,"plan":{"at":7,"waits":{"silent":["330681104"]}}}`: &Question{0, 5, &Plan{7, map[Reason][]string{silent: {"330681104"}}}},
+		`{"level":6}`: &Question{Level: 6},
+		`{"ran_ms":3,"not_before":5,"upgrading":true,"unsure":true}`: &Report{3, 5, true, true},
 	} {
 		if got, err := json.Marshal(want); err != nil || string(got) != sample {
 			t.Errorf("%s, %v; want %s", got, err, sample)

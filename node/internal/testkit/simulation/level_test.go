@@ -15,7 +15,7 @@ import (
 )
 
 // Members implements raising.County.
-func (b *box) Members() (all []raising.Member) {
+func (b *box) Members(uint16) (all []raising.Member) {
 	for _, other := range b.w.boxes {
 		if isCounty := other.name == "C"; other.Ledger.InCounty() {
 			all = append(all, raising.Member{Origin: other.Ledger.ID.Origin(), Organisation: other.code, Upgraded: true,
@@ -38,8 +38,8 @@ func (b *box) Ask(_ context.Context, origin envelope.Hash, q raising.Question) (
 func (b *box) CatchUp(context.Context) error { return nil }
 
 // Raise implements raising.County.
-func (b *box) Raise(ctx context.Context) error {
-	b.w.level = envelope.Level
+func (b *box) Raise(ctx context.Context, level uint16) error {
+	b.w.level = level
 	return b.Matters.FollowLevel(ctx)
 }
 
