@@ -10880,7 +10880,6 @@ export interface components {
         };
         Report: {
             as_of: number;
-            awaits_level?: boolean;
             columns: components["schemas"]["ReportColumn"][];
             cover?: components["schemas"]["Cover"];
             drift: number;
@@ -11373,7 +11372,6 @@ export interface components {
             must_change_password: boolean;
             pin: boolean;
             seal?: string;
-            seal_tagged?: boolean;
             second_factor_due?: string;
             user: components["schemas"]["User"];
         };

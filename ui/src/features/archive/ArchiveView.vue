@@ -81,8 +81,7 @@ const columns = computed<Column<Schemas['Loan']>[]>(() => [
       </DataTable>
     </template>
     <EmptyState v-else-if="!data.open" :text="t('off')" />
-    <CaseTable v-else-if="archivist || data.digests" :digests="!archivist" />
-    <EmptyState v-else :text="t('noDigests')" />
+    <CaseTable v-else :digests="!archivist" />
   </section>
   <DecisionDialog v-if="opened?.decides" :key="opened.id" :request="opened" @done="decided" @close="open()" />
   <LentFile v-else-if="opened?.mine" :key="opened.id" :request="opened" @close="open()" />

@@ -32,10 +32,6 @@ export const t = dictionary({
     zh: '案情经所在乡镇审阅确认后才显示，此前只有类别、结果等。要看全卷，打开案件后申请调阅。',
     en: 'A story appears once its township has confirmed it. Until then you see type and outcome. Open a case to ask for its file.',
   },
-  noDigests: {
-    zh: '县里启用第 3 级规则后，这里能查各乡镇已归档的案件。',
-    en: 'Filed cases of all townships are found here once the county has raised its rules to level 3.',
-  },
   parts: { zh: '档案库', en: 'The archive' },
   cases: { zh: '全县案件', en: 'Cases of the county' },
   requests: { zh: '调阅申请', en: 'Requests for files' },

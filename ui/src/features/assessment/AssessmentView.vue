@@ -29,7 +29,6 @@ async function issued(made: string) {
 
 <template>
   <LoadState v-if="!data" :problem="problem" @retry="load" />
-  <p v-else-if="!data.in_force" class="note">{{ t('notInForce') }}</p>
   <SchemeForm v-else-if="editing" :from="editing" :list="data" @done="issued" @cancel="editing = undefined" />
   <div v-else class="pile">
     <TabBar class="schemes" :model-value="id" :tabs="tabs" :label="t('schemes')" @update:model-value="wanted = $event ?? ''">

@@ -2,10 +2,6 @@ import { dictionary } from '../../shared/i18n'
 
 export const t = dictionary({
   schemes: { zh: '考核方案', en: 'Schemes' },
-  notInForce: {
-    zh: '启用新规则后才能考核，请联系系统管理员。',
-    en: 'Assessments need the newer rules. Ask the system administrator.',
-  },
   noScheme: {
     zh: '还没有考核。领导发布考核办法后，这里显示承诺、每月的牌和得分。',
     en: 'Once a leader issues a scheme, pledges, monthly cards and scores stand here.',

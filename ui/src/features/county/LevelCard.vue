@@ -13,7 +13,9 @@ const sure = ref(false)
 const { busy, problem, run } = useTask()
 const plan = computed(() => props.county.level_plan)
 const target = computed(() => plan.value?.level ?? props.county.next_level ?? 0)
-const gained = computed(() => ([2, 3, 4] as const).filter((n) => n > props.county.level && n <= target.value))
+/** Up to this level the previous release reads everything, so there is no week to wait and nothing to put off. */
+const baselineLevel = 5
+const final = computed(() => target.value > baselineLevel)
 const change = (request: () => Promise<unknown>) => run(async () => {
   await request()
   sure.value = false
@@ -29,13 +31,12 @@ const postpone = () => change(() => api.post('/county/level/postpone'))
     <template v-if="plan">
       <p aria-live="polite"><b>{{ plan.text }}</b></p>
       <p v-for="wait in plan.waits" :key="wait.reason" class="amber">▲ {{ wait.text }}</p>
-      <p class="soft">{{ t(county.joined ? 'newrules.county' : 'newrules.alone') }}</p>
+      <p v-if="final" class="soft">{{ t(county.joined ? 'newrules.county' : 'newrules.alone') }}</p>
     </template>
-    <p v-for="n in gained" :key="n">{{ t(`newrules.${n}`) }}</p>
     <p v-if="plan?.may_postpone">
       <button type="button" class="btn" :disabled="busy" @click="postpone">{{ t('newrules.postpone') }}</button>
     </p>
-    <p v-else-if="plan" class="soft">{{ t('newrules.elsewhere') }}</p>
+    <p v-else-if="plan && final" class="soft">{{ t('newrules.elsewhere') }}</p>
     <template v-if="county.next_level">
       <label class="sure"><input v-model="sure" type="checkbox"> {{ t('newrules.sure') }}</label>
       <p>

@@ -53,29 +53,6 @@ export const t = dictionary({
     en: 'They come into force once every box of the county has run the new release for seven days, ' +
       'so a box that stays off moves the date. Until then old and new work together.',
   },
-  'newrules.2': {
-    zh: '第 2 级：可以使用台账、外部系统、短信语音网关、统一登录和考核；移交前后写下的备注和附件随事项走，迟到的办理都能采纳。',
-    en:
-      'Level 2 switches on registers, other systems, the gateway, other ways to sign in and assessment. Notes and files written ' +
-      'around a handover go with the matter, and late work of every kind can be adopted.',
-  },
-  'newrules.3': {
-    zh: '第 3 级：大屏设置和发送记录在换机后不丢，更多事项可以给群众查询编号，各种事项用上新的表单。',
-    en:
-      'With level 3, wall displays and the record of what was sent survive a replaced box, more kinds of matter give citizens a ' +
-      'receipt, and matters get their newer forms.',
-  },
-  'newrules.4': {
-    zh:
-      '第 4 级：值班员可以替电话联系的单位签收、记到场、录结果，也可以撤回交办；检查人可以直接下达整改通知。' +
-      '调解案件可以由代表人签字，也可以退回或撤销；信访事项可以责令重办、随时撤回或转入调解。' +
-      '季报、半年报和年报可以签发。在办的事项十分钟内跟上。',
-    en:
-      'With level 4, the desk can sign, record the arrival and the result for a unit that works by telephone, or take the matter back. ' +
-      'Inspectors order the rectification of their own findings. In mediation, representatives sign for a group, and a case can be ' +
-      'sent back or cancelled. A petition can be remanded, withdrawn or mediated. Quarterly and annual reports can be signed. ' +
-      'Open matters follow within ten minutes.',
-  },
   'newrules.alone': {
     zh: '本机用新版本运行满七天后自动启用。如果本机还要加入尚未升级的县级联网，请先加入，或者推迟。',
     en: 'They come into force once this box has run the new release for seven days. ' +
@@ -85,8 +62,8 @@ export const t = dictionary({
   'newrules.postpone': { zh: '推迟一周', en: 'Put off by a week' },
   'newrules.elsewhere': { zh: '要推迟或提前，请联系县里的系统管理员。', en: 'To change the time, ask the county’s system administrator.' },
   'newrules.sure': {
-    zh: '我知道：启用后不能再退回升级前的版本，没有升级的机器也不能加入',
-    en: 'I know that the upgrade cannot be taken back afterwards, and that no box of an earlier release can join',
+    zh: '我知道：启用后不能再退回不认识这一级规则的版本，用这些版本的机器也不能加入',
+    en: 'I know that afterwards no box can go back to a release that does not know these rules, or join with one',
   },
   'newrules.raise': { zh: '现在启用', en: 'Bring into force now' },
   'county.found': { zh: '本机是县中心：建立县级联网', en: 'This is the county’s box: make the county' },

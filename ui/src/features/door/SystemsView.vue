@@ -42,7 +42,6 @@ function show(key: components['schemas']['SystemKey']) {
 <template>
   <PageHead :hint="t('hint')" />
   <div v-if="!list" class="card"><LoadState :problem="problem" :trace="trace" @retry="load" /></div>
-  <EmptyState v-else-if="!list.ready" class="card" :text="t('later')" />
   <SystemForm v-else-if="editing" v-bind="editing" :list="list" :sets="sets" @saved="saved" @close="editing = undefined" />
   <div v-else class="pile">
     <KeyCard v-if="given" :given="given" :signs="signs" @close="given = undefined" />

@@ -5,7 +5,6 @@ export const t = dictionary({
     zh: '热线、感知设备、电话和上级平台：每个一把密钥。送出去的数据须经领导同意。',
     en: 'Hotlines, devices, telephones and the platform above, each with a key. A leader agrees to what goes out.',
   },
-  later: { zh: '启用新规则后才能接入，见“县级联网”页', en: 'Systems can be connected once the newer rules are in force; see the page County.' },
   none: { zh: '还没有接入任何系统，由系统管理员添加', en: 'Nothing is connected yet. The system administrator adds systems.' },
   hotline: { zh: '12345 热线', en: '12345 hotline' },
   policeCalls: { zh: '110 警情', en: '110 calls' },

@@ -35,8 +35,8 @@ export const t = dictionary({
   village_topic: { zh: '村和问题', en: 'Village and topic' },
   statistics: { zh: '统计类别', en: 'Statistics type' },
   elsewhere: {
-    zh: '指标由{name}的系统管理员在启用新规则后添加。',
-    en: 'The system administrator of {name} adds figures, once the newer rules are in force.',
+    zh: '指标由{name}的系统管理员添加。',
+    en: 'The system administrator of {name} adds figures.',
   },
   'brief.all': { zh: '全部工作', en: 'All work' },
   'brief.open': { zh: '看简报', en: 'Open the brief' },

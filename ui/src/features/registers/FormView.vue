@@ -101,7 +101,6 @@ function move(i: number, by: number) {
         </button>
       </li>
     </ul>
-    <p v-if="!all.length" class="soft">{{ t('later') }}</p>
     <p v-if="problem" class="error" role="alert">{{ problem }}</p>
   </section>
   <form v-else class="card form" novalidate @submit.prevent="put(false)">

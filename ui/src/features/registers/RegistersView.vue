@@ -152,7 +152,6 @@ const exportList = () => run(async () => {
     <div v-if="!registers.data.value" class="card">
       <LoadState :problem="registers.problem.value" :trace="registers.trace.value" @retry="registers.load" />
     </div>
-    <EmptyState v-else-if="!registers.data.value.items.length" class="card" :text="t('later')" />
     <EmptyState v-else-if="!chosen" class="card" :text="t('noneInUse')">
       <RouterLink v-if="session.ownsDesk" class="btn main" to="/modules">{{ t('moreRegisters') }}</RouterLink>
     </EmptyState>

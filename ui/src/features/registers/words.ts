@@ -87,10 +87,6 @@ export const t = dictionary({
   moreRegisters: { zh: '更多台账…', en: 'More registers…' },
   emptyForReader: { zh: '这本台账还没有内容。要登记的，请告诉值班室。', en: 'There are no entries yet. Tell the desk what should be entered.' },
   empty: { zh: '这本台账还没有内容。可以新增，也可以从现有表格导入。', en: 'There are no entries yet. Add one, or import a table.' },
-  later: {
-    zh: '台账要到新一级规则启用后才能使用：在“县级联网”页启用；已联网的由县中心在全县升级后启用',
-    en: 'Registers need the newer rules: the page County brings them into force, in a county once all its boxes are updated',
-  },
   proposed: { zh: '台账建议', en: 'Proposed by the registers' },
   learned: { zh: '参考以往事项', en: 'From past matters' },
   likelyTypes: { zh: '可能的类别', en: 'Likely types' },

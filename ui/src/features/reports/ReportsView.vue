@@ -159,7 +159,7 @@ const zero = computed(() => left.value.filter((c) => data.value!.places.total.fi
           <span class="num" :title="data.hash">{{ t('hash') }} {{ data.hash?.slice(0, 16) }}</span>
         </template>
         <template v-else>
-          {{ t(data.state === 'running' ? 'stillRunning' : data.awaits_level ? 'awaitsLevel' : data.may_begin ? 'toBegin' : 'toSign') }} ·
+          {{ t(data.state === 'running' ? 'stillRunning' : data.may_begin ? 'toBegin' : 'toSign') }} ·
           {{ t('common.asof') }} {{ dateTime(data.as_of) }}
         </template>
       </p>

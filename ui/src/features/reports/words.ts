@@ -19,10 +19,6 @@ export const t = dictionary({
   stillRunning: { zh: '本期尚未结束，数字随办理情况变化', en: 'The period is not over; figures follow the work' },
   begin: { zh: '撰写报告', en: 'Write the report' },
   toBegin: { zh: '本期已结束，还没有人撰写报告', en: 'The period is over; nobody has begun its report.' },
-  awaitsLevel: {
-    zh: '可以打印，或存为 Word 后补写文字。系统管理员启用新规则后，才能在这里撰写和签发',
-    en: 'Print it, or complete it in Word. It can be written and signed here once an administrator turns on the newer rules',
-  },
   toSign: { zh: '已自动生成，请撰写后签发', en: 'Made by the box. Complete and sign it' },
   drift: {
     zh: '签发后有 {n} 个数字因案件更正而变化，表中以“→”标出；已签发的数字不变。',

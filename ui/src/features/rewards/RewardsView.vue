@@ -17,7 +17,6 @@ const { data, problem, load } = useResource(async () => {
 
 <template>
   <LoadState v-if="!data" :problem="problem" @retry="load" />
-  <p v-else-if="!data.in_force" class="note">{{ t('notInForce') }}</p>
   <p v-else-if="!month" class="card soft">{{ t('noList') }}</p>
   <div v-else class="pile rewards">
     <p class="row">

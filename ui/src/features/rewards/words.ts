@@ -1,10 +1,6 @@
 import { dictionary } from '../../shared/i18n'
 
 export const t = dictionary({
-  notInForce: {
-    zh: '启用新规则后才能办理奖补，请联系系统管理员。',
-    en: 'Rewards need the newer rules. Ask the system administrator.',
-  },
   noList: { zh: '还没有公示的奖补名单。', en: 'No list has been published yet.' },
   month: { zh: '月份', en: 'Month' },
   none: { zh: '未造册', en: 'not drawn up' },

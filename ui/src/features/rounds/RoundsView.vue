@@ -23,9 +23,7 @@ const mayPlan = useSession().has(...(kind?.steps[0].roles ?? []))
 const rhythms = { patrol: 'daily', visit: 'weekly', inspection: 'monthly', campaign: 'once', training: 'once' }
 type Type = keyof typeof rhythms
 const planning = ref<Type>()
-/** Before rules level 3 a plan has no time, place or material, and its text says them. */
-const timed = kind?.fields.some((f) => f.key === 'starts_at')
-const training = timed ? ['title', 'starts_at', 'place', 'units', 'material'] : ['title', 'until', 'units', 'content']
+const training = ['title', 'starts_at', 'place', 'units', 'material']
 const begin = (type: Type) => ({ type, rhythm: rhythms[type], ...(type === 'inspection' && { sites: 'all' }) })
 </script>
 
@@ -42,7 +40,7 @@ const begin = (type: Type) => ({ type, rhythm: rhythms[type], ...(type === 'insp
       </template>
     </p>
     <div v-if="!data" class="card"><LoadState :problem="problem" :trace="trace" @retry="load" /></div>
-    <EmptyState v-else-if="!data.items.length" class="card" :text="t(kind ? 'none' : 'later')" />
+    <EmptyState v-else-if="!data.items.length" class="card" :text="t('none')" />
     <RoundCard v-for="r in data?.items" :key="r.id" :round="r" />
   </div>
   <EntryDialog

@@ -6,7 +6,6 @@ export const t = dictionary({
     en: 'Who has not reported, what was found, how far it is put right. No quotas, no tracks, no ranking by reports.',
   },
   day: { zh: '哪一天', en: 'Which day' },
-  later: { zh: '启用新规则后才能安排巡查排查，请联系系统管理员。', en: 'Work can be planned once the newer rules are in force; ask your administrator.' },
   none: { zh: '这一天没有计划。', en: 'No plan runs on this day.' },
   noTasks: { zh: '这些单位没有符合条件的场所，没有人收到任务。', en: 'These units have no such site, so nobody has a task.' },
   'type.patrol': { zh: '巡查', en: 'Patrol' },
