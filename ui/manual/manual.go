@@ -112,8 +112,8 @@ var pages = sync.OnceValue(func() map[string][]byte {
 })
 
 var (
-	markdown = parser.New(parser.WithExtensions(extension.TableParser), parser.WithAutoHeadingID(), parser.WithIDGenerator(anchors{}))
-	renderer = html.New(html.WithExtensions(extension.TableHTMLRenderer))
+	markdown = parser.New(parser.WithExtensions(extension.NewTableParser()), parser.WithAutoHeadingID(), parser.WithIDGenerator(anchors{}))
+	renderer = html.New(html.WithExtensions(extension.NewTableHTMLRenderer()))
 )
 
 // parse reads a file of the manual.
