@@ -4,7 +4,7 @@ package main
 import (
 	"os"
 
-	"github.com/polyfloyd/go-errorlint/errorlint"
+	"codeberg.org/polyfloyd/go-errorlint/errorlint"
 	"honnef.co/go/tools/lintcmd"
 	"honnef.co/go/tools/simple"
 	"honnef.co/go/tools/staticcheck"
