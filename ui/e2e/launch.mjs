@@ -1,7 +1,6 @@
 // The browsers that the screens must run in: Debian's Chromium and Firefox ESR,
 // and an engine as old as that of many offices. `BROWSER=firefox npm run e2e`
 // takes all walks through Firefox. Walks open them through contexts.mjs.
-// Playwright stays at 1.64: later ones send emulation.setMediaFeaturesOverride, which Firefox ESR 153 refuses.
 import { spawn } from 'node:child_process'
 import { existsSync } from 'node:fs'
 import { createServer } from 'node:net'
