@@ -291,17 +291,3 @@ func TestCountyBaseMapAndWindow(t *testing.T) {
 		t.Errorf("withdrawing the offer disconnected the township: %q, %v", address, err)
 	}
 }
-
-func TestCountySettingsWaitForLevel3(t *testing.T) {
-	t.Parallel()
-	county := newCountyBoxAt(t, countyCode, 2)
-	admin := county.person(t, "xitong", domain.Grant{Role: domain.RoleSystemAdmin, Organisation: countyCode})
-	federate(t, county, newCountyBoxAt(t, townA, 2))
-	until(t, "the offer is not refused for the level", func() bool {
-		err := county.Box.Call(t.Context(), admin, "switchCountyGateway", nil, object{"on": true}, nil)
-		if err == nil {
-			t.Fatal("a setting is offered at level 2")
-		}
-		return strings.Contains(err.Error(), "newer_rules")
-	})
-}

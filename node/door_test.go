@@ -94,7 +94,7 @@ func TestRedWaterAfterHandover(t *testing.T) {
 		}
 	}
 	federate(t, county, town)
-	until(t, "the county does not go by the new rules", func() bool { return atLevel(2, town) })
+	until(t, "the county does not go by the new rules", func() bool { return atNewestLevel(town) })
 	var made struct{ Key string }
 	must(town.Box.Call(t.Context(), system, "createSystem", nil, map[string]any{"name": "水位站", "may": []string{"alarms"}, "pace": 600,
 		"until": time.Now().AddDate(0, 1, 0).Format(time.DateOnly)}, &made))

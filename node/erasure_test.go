@@ -202,9 +202,9 @@ func TestDuplicateIsErasedOnceTheLevelHasRisen(t *testing.T) {
 	if why := p.page("second").Erasing.Why; !strings.Contains(why, "新一级规则") {
 		t.Errorf("the page says %q", why)
 	}
-	succeed(t, p.Box.Matters.RaiseLevel(t.Context(), envelope.Level))
+	succeed(t, p.Box.Matters.RaiseLevel(t.Context(), envelope.BaselineLevel))
 	p.expectErasedAfter(0, "first", "second")
-	if p.Box.Ledger.WrittenLevel() != envelope.Level {
+	if p.Box.Ledger.WrittenLevel() != envelope.BaselineLevel {
 		t.Errorf("the box has written at level %d, so it could join a county that refuses the step", p.Box.Ledger.WrittenLevel())
 	}
 }

@@ -86,12 +86,24 @@ func TestDivisionsInACounty(t *testing.T) {
 	refused(t, "not_listed", second(county.County().Token("330681999", time.Hour)))
 }
 
+func TestNewBoxIsNotSetUpForACountyBelowTheBaseline(t *testing.T) {
+	t.Parallel()
+	county, town := newCountyBoxAt(t, countyCode, 4), &countyBox{dir: t.TempDir()}
+	federate(t, county)
+	token, err := county.County().Token(townA, time.Hour)
+	succeed(t, errors.Join(err, node.Init(town.dir)))
+	town.start(t)
+	t.Cleanup(func() { town.stop(t) })
+	_, err = town.County().(tokenTrier).TryToken(t.Context(), api.SetupToken{Code: town.Box.SetupCode(), Token: token.Token})
+	refused(t, "older_county", err)
+}
+
 // A box that was never set up needs only its token, whichever rules the county has in force.
 //
 //test:long
 func TestTownshipJoinsWithATokenAlone(t *testing.T) {
 	t.Parallel()
-	for _, level := range []uint16{2, envelope.Level} {
+	for _, level := range []uint16{envelope.BaselineLevel, envelope.Level} {
 		ctx, county := t.Context(), newCountyBoxAt(t, countyCode, level)
 		if err := county.Box.Features.Calendar.AdoptHolidays(ctx, county.Box.Technician()); err != nil {
 			t.Fatal(err)
@@ -99,7 +111,7 @@ func TestTownshipJoinsWithATokenAlone(t *testing.T) {
 		federate(t, county)
 		until(t, "the county does not know its seat", func() bool { return county.Box.Ledger.Policy.Load().Members != nil })
 		sent := importRows(t, county, false, villageRow(townA+"201", "先进村"))
-		if waits := strings.Contains(strings.Join(sent.Notes, ""), "level 3"); sent.Sent != 1 || waits != (level == 2) {
+		if sent.Sent != 1 {
 			t.Errorf("level %d: %+v", level, sent)
 		}
 		token, err := county.County().Token(townA, time.Hour)
@@ -114,7 +126,7 @@ func TestTownshipJoinsWithATokenAlone(t *testing.T) {
 			t.Errorf("without the setup code: %v", err)
 		}
 		invited, err := wizard.TryToken(ctx, api.SetupToken{Code: code, Token: token.Token})
-		if err != nil || invited != (api.SetupInvitation{Organisation: townA, OlderCounty: level == 2}) {
+		if err != nil || invited != (api.SetupInvitation{Organisation: townA, OlderCounty: level < envelope.Level}) {
 			t.Fatalf("level %d: %+v %v", level, invited, err)
 		}
 		in := api.SetupInput{
@@ -130,9 +142,6 @@ func TestTownshipJoinsWithATokenAlone(t *testing.T) {
 			t.Fatal(err)
 		}
 		awaitName(t, town, townA, "枫桥镇")
-		if level == 2 {
-			until(t, "the level is not raised", func() bool { return county.County().RaiseLevel(ctx, envelope.Level, false) == nil })
-		}
 		awaitName(t, town, townA+"201", "先进村")
 		until(t, "the township lacks the county's holidays", func() bool { return len(town.Box.Features.Calendar.CalendarYears().Items) >= 2 })
 		own := `{"year":2026,"papers":[],"days":[{"name":"三月三","date":"2026-04-20","isOffDay":true}]}`

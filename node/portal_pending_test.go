@@ -74,7 +74,7 @@ func (w *publicWindow) act(t *testing.T, receipt map[string]string, field string
 	until(t, "the portal does not take the form", func() bool { return sent(t, at, form) })
 }
 
-// countyWithPortal returns a county at rules level 2 whose township has a portal.
+// countyWithPortal returns a county whose township has a portal.
 func countyWithPortal(t *testing.T) (w *publicWindow, county, town *countyBox) {
 	t.Helper()
 	w = &publicWindow{dir: t.TempDir()}
@@ -82,7 +82,7 @@ func countyWithPortal(t *testing.T) (w *publicWindow, county, town *countyBox) {
 	t.Cleanup(func() { w.stop() })
 	county, town = newCountyBox(t, countyCode), newCountyBox(t, townA)
 	federate(t, county, town)
-	until(t, "the county does not reach level 2", func() bool { return atLevel(2, county, town) })
+	until(t, "the township has not followed the county", func() bool { return atNewestLevel(county, town) })
 	w.connect(t, town)
 	converge(t, time.Minute, county, town)
 	return w, county, town

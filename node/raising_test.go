@@ -158,8 +158,7 @@ func (b *countyBox) setInstallerStep(t *testing.T, step string) {
 func TestCountyRisesToTheBaselineOnceEveryBoxCan(t *testing.T) {
 	t.Parallel()
 	county, a := newCountyBoxAt(t, countyCode, 4), newCountyBoxAt(t, townA, 4)
-	county.restartAfter(t, 0, func() { county.programs = t.TempDir() })
-	county.setInstallerStep(t, "trying")
+	a.setInstallerStep(t, "done")
 	succeed(t, county.Box.Ledger.ID.SetExtra(map[string]string{"level_not_before": "9999999999999"})) // as 0.5 keeps a postponement
 	federate(t, county, a)
 	converge(t, time.Minute, county, a)
@@ -304,6 +303,7 @@ func TestBoxesForAnOlderCountyWaitForIt(t *testing.T) {
 func TestBoxThatRaisedItselfStillJoinsACountyAtTheBaseline(t *testing.T) {
 	t.Parallel()
 	county, a := upgradedBox(t, countyCode, envelope.BaselineLevel), upgradedBox(t, townA, envelope.BaselineLevel)
+	a.grid = fixture.Hire(t, a.Box, fixture.Account("grid01", "grid01", domain.RoleGridMember, townA+"001"))
 	federate(t, county)
 	if _, err := county.County().PostponeLevel(); err != nil {
 		t.Fatal(err)

@@ -190,10 +190,9 @@ func (b *countyBox) runJobs(t *testing.T, names ...string) {
 	}
 }
 
-// TestRestoredBoxSendsNothingTwice: the outcomes were recorded at level 2, and moved into the journal with level 3.
 func TestRestoredBoxSendsNothingTwice(t *testing.T) {
 	t.Parallel()
-	b, platform := newCountyBoxAt(t, townA, 2), newReceiver(t)
+	b, platform := newCountyBox(t, townA), newReceiver(t)
 	posted, byHand := b.connectPlatform(t, "posted", platform.URL), b.connectPlatform(t, "byhand", "")
 	dispatched, givenUp := b.register(t, "已送出"), b.register(t, "拒收甲")
 	b.register(t, "拒收乙")
@@ -206,13 +205,6 @@ func TestRestoredBoxSendsNothingTwice(t *testing.T) {
 		t.Fatal(err)
 	}
 
-	if err := b.Box.Matters.RaiseLevel(t.Context(), domain.LevelFacts); err != nil {
-		t.Fatal(err)
-	}
-	b.runJobs(t, "facts.outbox", "facts.receipts")
-	if s := b.outbox(t, posted); s.Waiting != 0 || len(s.Refused) != 1 || !strings.Contains(s.Refused[0].Why, "张三") {
-		t.Errorf("after the move: %+v", s)
-	}
 	b.backUp(t)()
 	if s := b.outbox(t, posted); s.Waiting != 0 || len(s.Refused) != 1 || !strings.Contains(s.Refused[0].Why, "张三") {
 		t.Errorf("after the restore: %+v", s)
@@ -231,10 +223,9 @@ func TestRestoredBoxSendsNothingTwice(t *testing.T) {
 	}
 }
 
-// TestLoneBoxHoldsOlderSendsUntilAPersonResumes runs at level 2, where local.db says what was sent before the backup.
 func TestLoneBoxHoldsOlderSendsUntilAPersonResumes(t *testing.T) {
 	t.Parallel()
-	b, out := newCountyBoxAt(t, townA, 2), newReceiver(t)
+	b, out := newCountyBox(t, townA), newReceiver(t)
 	system, people := b.connectPlatform(t, "platform", out.URL), b.cadres(t, out, "13800000001", "13800000002", "13800000003")
 	b.register(t, "早已送出")
 	b.callOut(t, people[0], people[1])
@@ -363,7 +354,7 @@ func TestStandInSendsNothingTwice(t *testing.T) {
 //test:long
 func TestTaskCallsANeighboursVillage(t *testing.T) {
 	t.Parallel()
-	county, a, b, gateway := newCountyBoxAt(t, countyCode, 2), newCountyBoxAt(t, townA, 2), newCountyBoxAt(t, townB, 2), newReceiver(t)
+	county, a, b, gateway := newCountyBox(t, countyCode), newCountyBox(t, townA), newCountyBox(t, townB), newReceiver(t)
 	b.cadres(t, gateway, "13800000001")
 	gateway.down.Store(true)
 	federate(t, county, a, b)

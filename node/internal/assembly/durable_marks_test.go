@@ -38,7 +38,6 @@ func TestCardStaysAside(t *testing.T) {
 			b.close()
 			b.open()
 			c.raise()
-			fixture.Must(t, b.Ledger.Added.Jobs.RunNow(t.Context(), "facts.asides"))
 		} else {
 			b.choose("duty", card, 0, "知道了", "")
 		}

@@ -49,10 +49,6 @@ func TestFoundingWithASoleAdministrator(t *testing.T) {
 		t.Fatalf("only a system administrator: %v", err)
 	}
 	in.Admins[0].Role, in.Admins[0].Desk, in.OlderCounty = "sole_admin", true, true
-	if _, err := b.FoundFrom(t.Context(), in); !fixture.RefusedAs(err, "admins: newer_rules") {
-		t.Fatalf("for a county that cannot read it: %v", err)
-	}
-	in.OlderCounty = false
 	_, err := b.FoundFrom(t.Context(), in)
 	fixture.Must(t, err)
 	b.close()
@@ -184,8 +180,8 @@ func TestFoundingRequiresASecondFactorOnlyWhenAsked(t *testing.T) {
 			}
 			b.runNow("sign_in.rules")
 		}
-		if waits := b.Ledger.ID.Extra("sign_in_rules") != ""; waits != c.older {
-			t.Errorf("%+v: the choice waits in box.json: %v", c, waits)
+		if b.Ledger.ID.Extra("sign_in_rules") != "" {
+			t.Errorf("%+v: the choice stays in box.json", c)
 		}
 	}
 }

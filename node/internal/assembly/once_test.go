@@ -6,7 +6,6 @@ import (
 	"errors"
 	"os"
 	"slices"
-	"strconv"
 	"testing"
 	"time"
 
@@ -130,54 +129,48 @@ func (c *county) level(level uint16) {
 }
 
 // TestRepeatedInTheDark: the report is repeated before the box can hear that
-// it was taken. Both have their place in the end, and are made one matter; beside
-// boxes of the first level people are asked to.
+// it was taken. Both have their place in the end, and are made one matter.
 func TestRepeatedInTheDark(t *testing.T) {
 	t.Parallel()
-	for level, tells := range map[uint16]string{1: "same_report", 2: "joined"} {
-		t.Run(tells, func(t *testing.T) {
-			c, _, a, _ := olderFederation(t)
-			image, seq := a.image(), a.Ledger.Flow.Overlay.Answered()
-			first, err := a.reportAs("report-1")
-			if err != nil {
-				t.Fatal(err)
-			}
-			a.reportHere("又一件")
-			c.live(a)
-			a.restore(image)
-			c.level(level)
-			a.reportHere("别的事")
-			second, err := a.reportAs("report-1")
-			if err != nil || second.ID == first.ID {
-				t.Fatal(second, err)
-			}
-			c.apply(a, len(c.Batches))
-			c.reborn(a, a.Ledger.ID.Incarnation(), seq+1)
-			c.idle()
-			if !a.rings(tells, second) {
-				t.Fatalf("no alarm %q rings", tells)
-			}
-			if again, err := a.reportAs("report-1"); err != nil || again.ID != first.ID {
-				t.Errorf("repeated once more: %+v, %v", again, err)
-			}
-			c.heal()
-			c.converged()
-			if a.rings(tells, first) {
-				t.Error("people are told twice")
-			}
-			for i, box := range c.boxes {
-				one, _ := box.Ledger.Record(first.ID)
-				other, err := box.Ledger.Record(second.ID)
-				if err != nil || other.Merged() != (level == 2) ||
-					level == 2 && (other.Parent != first.ID || !slices.Contains(one.Children, second.ID)) {
-					t.Errorf("box %d: %+v, %+v, %v", i, one, other, err)
-				}
-				if found, err := box.Ledger.Store.Scan(records.KeyOf("n", records.FoldNumber(second.Number)), nil, false, 10); err != nil ||
-					!slices.ContainsFunc(found, func(h store.Hit) bool { return h.ID == second.ID }) {
-					t.Errorf("box %d: %s finds %v, %v", i, second.Number, found, err)
-				}
-			}
-		})
+	c, _, a, _ := olderFederation(t)
+	image, seq := a.image(), a.Ledger.Flow.Overlay.Answered()
+	first, err := a.reportAs("report-1")
+	if err != nil {
+		t.Fatal(err)
+	}
+	a.reportHere("又一件")
+	c.live(a)
+	a.restore(image)
+	c.level(domain.LevelWords)
+	a.reportHere("别的事")
+	second, err := a.reportAs("report-1")
+	if err != nil || second.ID == first.ID {
+		t.Fatal(second, err)
+	}
+	c.apply(a, len(c.Batches))
+	c.reborn(a, a.Ledger.ID.Incarnation(), seq+1)
+	c.idle()
+	if !a.rings("joined", second) {
+		t.Fatal("no alarm rings")
+	}
+	if again, err := a.reportAs("report-1"); err != nil || again.ID != first.ID {
+		t.Errorf("repeated once more: %+v, %v", again, err)
+	}
+	c.heal()
+	c.converged()
+	if a.rings("joined", first) {
+		t.Error("people are told twice")
+	}
+	for i, box := range c.boxes {
+		one, _ := box.Ledger.Record(first.ID)
+		other, err := box.Ledger.Record(second.ID)
+		if err != nil || other.Parent != first.ID || !slices.Contains(one.Children, second.ID) {
+			t.Errorf("box %d: %+v, %+v, %v", i, one, other, err)
+		}
+		if found, err := box.Ledger.Store.Scan(records.KeyOf("n", records.FoldNumber(second.Number)), nil, false, 10); err != nil ||
+			!slices.ContainsFunc(found, func(h store.Hit) bool { return h.ID == second.ID }) {
+			t.Errorf("box %d: %s finds %v, %v", i, second.Number, found, err)
+		}
 	}
 }
 
@@ -477,34 +470,29 @@ func TestNumberOfAMatterThatWentOn(t *testing.T) {
 }
 
 // TestNumberOfAMergedMatter: a matter that was merged meanwhile gets a number of
-// its own too. By the rules of the first level it keeps the one that it has, and
-// nobody is told of another.
+// its own too.
 func TestNumberOfAMergedMatter(t *testing.T) {
 	t.Parallel()
-	for _, level := range []uint16{1, 2} {
-		t.Run(strconv.Itoa(int(level)), func(t *testing.T) {
-			c, _, a, _ := olderFederation(t)
-			main := a.reportHere("主事项")
-			first, second := c.twice(a, func(*domain.Record) {})
-			c.level(level)
-			a.step(
-				"duty",
-				second,
-				"merge_into",
-				matter.Input{Inputs: map[string]any{"record": main.ID.String(), "reason": firstCode(t, a, "merge_reason")}},
-			)
-			a.clock.quality.Store(uint32(envelope.TimeSynced))
-			c.heal()
-			c.converged()
-			if err := a.Matters.RenumberDuplicates(context.Background()); err != nil {
-				t.Error(err)
-			}
-			c.heal()
-			c.converged()
-			c.keeps(first, true)
-			c.keeps(second, level == 1)
-		})
+	c, _, a, _ := olderFederation(t)
+	main := a.reportHere("主事项")
+	first, second := c.twice(a, func(*domain.Record) {})
+	c.level(domain.LevelWords)
+	a.step(
+		"duty",
+		second,
+		"merge_into",
+		matter.Input{Inputs: map[string]any{"record": main.ID.String(), "reason": firstCode(t, a, "merge_reason")}},
+	)
+	a.clock.quality.Store(uint32(envelope.TimeSynced))
+	c.heal()
+	c.converged()
+	if err := a.Matters.RenumberDuplicates(context.Background()); err != nil {
+		t.Error(err)
 	}
+	c.heal()
+	c.converged()
+	c.keeps(first, true)
+	c.keeps(second, false)
 }
 
 // forgetful is a way to the county whose answers get lost, at first before and

@@ -28,10 +28,8 @@ import (
 // offices beside those next door.
 type reaching struct{ *testBox }
 
-func newReaching(t *testing.T) *reaching { return newReachingAt(t, envelope.Level) }
-
-func newReachingAt(t *testing.T, level uint16) *reaching {
-	b := newTestBoxAt(t, level)
+func newReaching(t *testing.T) *reaching {
+	b := newTestBox(t)
 	b.staff().HireEveryOffice()
 	return &reaching{b}
 }
@@ -608,7 +606,7 @@ func (b *testBox) sends(r *domain.Record, step string, in matter.Input) (*domain
 // add what they learn; they read nothing of it, and do nothing else.
 func TestWhoReportedOrSentARestrictedMatterFollowsIt(t *testing.T) {
 	t.Parallel()
-	b := newReachingAt(t, 2) // From level 3 on, the receipt of the dispatch would raise the level that the box has written.
+	b := newReaching(t)
 	ctx := context.Background()
 	r, err := b.Matters.Create(
 		ctx,
@@ -622,9 +620,6 @@ func TestWhoReportedOrSentARestrictedMatterFollowsIt(t *testing.T) {
 	}
 	r = b.step("sender", r, "accept", matter.Input{})
 	r = b.step("sender", r, "dispatch", matter.Input{Inputs: map[string]any{"to": fixture.Police}})
-	if b.Ledger.WrittenLevel() != 1 {
-		t.Errorf("level %d is needed for what any box reads", b.Ledger.WrittenLevel())
-	}
 	r = b.step("sender", r, "urge", matter.Input{Note: "请尽快到场"})
 	b.attach("reporter", r)
 	for who, steps := range map[string][]string{"sender": {"attach", "note", "urge"}, "reporter": {"attach", "note", "urge"}} {
@@ -645,9 +640,6 @@ func TestWhoReportedOrSentARestrictedMatterFollowsIt(t *testing.T) {
 	}
 	if sees := b.whoSees(r.ID); !slices.Equal(sees, []string{"chief", "police", "reporter", "sender"}) {
 		t.Errorf("seen by %v", sees)
-	}
-	if b.Ledger.WrittenLevel() != 2 {
-		t.Error("a county of the older rules could not read this, and is not asked")
 	}
 	b.check()
 	b.close()

@@ -136,7 +136,7 @@ func TestMergeIsUndoneAfterClosingFromLevelFive(t *testing.T) {
 		b.Take("duty", lead, "close", matter.Input{})
 		page := pageOf(b, "duty", call)
 		offered := slices.ContainsFunc(page.Actions, func(a api.Action) bool { return a.Step == "unmerge_from" && a.Allowed })
-		if offered != undone || page.Clock != nil {
+		if !offered || page.Clock != nil {
 			t.Errorf("level %d: offered %t, with the deadline %+v", level, offered, page.Clock)
 		}
 		_, err := b.Step(t.Context(), b.People["duty"], call.ID, "unmerge_from", "", matter.Input{Note: "是另一处"})

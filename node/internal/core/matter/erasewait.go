@@ -37,6 +37,9 @@ func (b *Matters) ErasingHeld(r *domain.Record, c records.Consent) (why domain.T
 	case err != nil || c.Agreed == nil:
 	case records.IsOpen(def, lead):
 		why = health.Say("它并入的那一件又在办理，办结后才清除", "It is erased once the matter that it was merged into is closed again.")
+	case r.Merged() && !p.HasLevel(domain.LevelEraseMerged):
+		why = health.Say("归并件要等新一级规则启用后才清除，启用时间见“县级联网”页",
+			"A merged matter is erased once the newer rules are in force. The page County says when.")
 	case c.Agreed.Op.Origin == b.Ledger.ID.Origin() && c.Agreed.Op.Incarnation == b.Ledger.ID.Incarnation():
 		// This box has run since the consent, so it knows if somebody here stopped the erasure.
 	case b.Ledger.InCounty() && !b.caughtUp.Load():

@@ -107,7 +107,7 @@ func TestAMentionReachesExactlyThoseWhoMayRead(t *testing.T) {
 	}
 }
 
-// TestStoredSampleOfReadings reads the rows that a box below rules level 3 keeps in local.db.
+// TestStoredSampleOfReadings reads the rows that earlier releases kept in local.db.
 func TestStoredSampleOfReadings(t *testing.T) {
 	t.Parallel()
 	b := apptest.New(t)
@@ -122,6 +122,7 @@ func TestStoredSampleOfReadings(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
+	b.Advance(time.Minute) // The migrations run.
 	openings, err := b.Views.Openings(t.Context(), 1772413200000, 1772413200001)
 	if mentioned(b, "leader") != 0 || err != nil || len(openings["x"]) != 1 || openings["x"][0].Newest != 7 {
 		t.Errorf("%+v, %v", openings, err)

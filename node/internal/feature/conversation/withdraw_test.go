@@ -203,17 +203,27 @@ func TestCopiesAreWithdrawnWithTheirOriginal(t *testing.T) {
 	}
 }
 
-func TestWithdrawalWaitsForItsLevelAndSurvivesACut(t *testing.T) {
+func TestWithdrawalWaitsForItsLevel(t *testing.T) {
+	t.Parallel()
+	spec := fixture.Township()
+	spec.Level = domain.LevelWithdraw - 1
+	b := apptest.NewFrom(t, time.Date(2026, 3, 2, 9, 0, 0, 0, records.Local), spec)
+	r := b.NewEvent("duty", "路灯不亮")
+	photo := attachStray(b, "duty", r)
+	if err := withdraw(b, "duty", r, photo); !fixture.RefusedAs(err, "newer_rules") {
+		t.Errorf("before its level: %v", err)
+	}
+	fixture.Must(t, b.RaiseLevel(t.Context(), domain.LevelWithdraw))
+	fixture.Must(t, withdraw(b, "duty", r, photo))
+	b.Verify()
+}
+
+func TestWithdrawalSurvivesACut(t *testing.T) {
 	t.Parallel()
 	c, county, fengqiao, _ := apptest.NewCounty(t)
 	r := fengqiao.ReportHere("路灯不亮")
 	photo := attachStray(fengqiao, "duty", r)
 	c.Heal()
-	fengqiao.Ledger.ConnectLevel(func() uint16 { return domain.LevelWithdraw - 1 })
-	err := withdraw(fengqiao, "duty", r, photo)
-	if !fixture.RefusedAs(err, "newer_rules") || entriesOf(open(fengqiao, "duty", r), "attach")[0].MayWithdraw {
-		t.Errorf("before its level: %v", err)
-	}
 	c.RaiseLevel()
 	c.HandOver(fengqiao, county, fengqiao.MustRecord(r.ID))
 	fixture.Must(t, errors.Join(withdraw(fengqiao, "duty", r, photo), withdraw(county, "leader", r, photo)))

@@ -66,9 +66,12 @@ func TestJusticeOfficeWorksOnEveryApplication(t *testing.T) {
 				if level == 3 && office == fixture.Fengqiao { // An application of an earlier release lies with the township too.
 					refer(b, converted)
 				}
-				for _, r := range []*domain.Record{converted, b.MustCreate("duty", "legal_aid", "apply", request("support"))} {
-					work(b, r)
+				work(b, converted)
+				applied := b.MustCreate("duty", "legal_aid", "apply", request("support"))
+				if level == 3 {
+					refer(b, applied)
 				}
+				work(b, applied)
 				if slices.Contains(b.Readers(call.ID), "justice") || slices.Contains(b.Readers(converted.ID), "petition") {
 					t.Error("somebody reads what is not their work")
 				}

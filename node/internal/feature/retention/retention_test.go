@@ -70,9 +70,7 @@ func reviewRows(b *apptest.Box, who string) (keys []string) {
 
 func TestRetentionEndsInAProposalThatTwoPeopleCheck(t *testing.T) {
 	t.Parallel()
-	spec := fixture.Township()
-	spec.Level = 2
-	b := apptest.NewFrom(t, time.Date(2026, 3, 2, 9, 0, 0, 0, records.Local), spec)
+	b := apptest.NewFrom(t, time.Date(2026, 3, 2, 9, 0, 0, 0, records.Local), fixture.Township())
 	b.Deputy()
 	gone, kept, stopped := filed(b, "y5", nil), filed(b, "y5", nil), filed(b, "y5", nil)
 	longer, forGood, open := filed(b, "y10", nil), filed(b, "permanent", nil), b.NewEvent("duty", "还在办理")

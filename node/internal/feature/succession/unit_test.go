@@ -34,27 +34,19 @@ const (
 type twoVillages struct{ *apptest.Box }
 
 func withTwoVillages(t *testing.T, test func(*testing.T, twoVillages)) {
-	atLevels(t, []uint16{3, 4}, test)
-}
-
-func atLevels(t *testing.T, levels []uint16, test func(*testing.T, twoVillages)) {
-	for _, level := range levels {
-		t.Run(fmt.Sprint("level ", level), func(t *testing.T) {
-			spec := fixture.Township()
-			spec.Level, spec.Divisions = level, append(spec.Divisions,
-				lists.Division{Code: newVillage, Name: "杜黄村", Level: domain.LevelVillage, Parent: fixture.Fengqiao},
-				lists.Division{Code: newStation, Name: "市场监管所", Level: domain.LevelStation, Parent: fixture.Fengqiao},
-				lists.Division{Code: oldGrid, Name: "第一网格", Level: domain.LevelGrid, Parent: oldVillage},
-				lists.Division{Code: newCommittee, Name: "联合调委会", Abbr: "联", Level: domain.LevelCommittee, Parent: fixture.Fengqiao})
-			b := twoVillages{apptest.NewFrom(t, time.Date(2026, 3, 2, 9, 0, 0, 0, records.Local), spec)}
-			b.People["system"], b.People["security"] = b.Admin(domain.RoleSystemAdmin), b.Admin(domain.RoleSecurityAdmin)
-			b.Hire("heir", domain.RoleVillageCadre, newVillage)
-			b.Hire("walker", domain.RoleGridMember, oldGrid)
-			test(t, b)
-			b.RunUntilIdle()
-			b.Verify()
-		})
-	}
+	spec := fixture.Township()
+	spec.Divisions = append(spec.Divisions,
+		lists.Division{Code: newVillage, Name: "杜黄村", Level: domain.LevelVillage, Parent: fixture.Fengqiao},
+		lists.Division{Code: newStation, Name: "市场监管所", Level: domain.LevelStation, Parent: fixture.Fengqiao},
+		lists.Division{Code: oldGrid, Name: "第一网格", Level: domain.LevelGrid, Parent: oldVillage},
+		lists.Division{Code: newCommittee, Name: "联合调委会", Abbr: "联", Level: domain.LevelCommittee, Parent: fixture.Fengqiao})
+	b := twoVillages{apptest.NewFrom(t, time.Date(2026, 3, 2, 9, 0, 0, 0, records.Local), spec)}
+	b.People["system"], b.People["security"] = b.Admin(domain.RoleSystemAdmin), b.Admin(domain.RoleSecurityAdmin)
+	b.Hire("heir", domain.RoleVillageCadre, newVillage)
+	b.Hire("walker", domain.RoleGridMember, oldGrid)
+	test(t, b)
+	b.RunUntilIdle()
+	b.Verify()
 }
 
 func (b twoVillages) merge(who, from, to string) succession.Succession {

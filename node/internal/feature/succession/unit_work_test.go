@@ -142,7 +142,7 @@ func (b twoVillages) warn(unit string) *domain.Record {
 }
 
 func TestMergerTakesNoLiveNoticeAway(t *testing.T) {
-	atLevels(t, []uint16{4, 5}, func(t *testing.T, b twoVillages) {
+	withTwoVillages(t, func(t *testing.T, b twoVillages) {
 		early, read := b.warn(oldVillage), b.warn(oldVillage)
 		b.Take("walker", read, "receipt", matter.Input{})
 		event := b.MustCreate("duty", "event", "register", map[string]any{"title": "树倒了", "type": "01"})
@@ -160,15 +160,8 @@ func TestMergerTakesNoLiveNoticeAway(t *testing.T) {
 				b.Take(who, b.MustRecord(r.ID), "answer", matter.Input{Note: "已检查"})
 			}
 		}
-		if moved := b.unit(oldGrid).Text("parent") == newVillage; moved != (b.Level() == 5) {
-			t.Errorf("the grid has moved: %v", moved)
-		}
-		b.Take("duty", b.MustRecord(event.ID), "file_only", matter.Input{})
-		for _, r := range []*domain.Record{early, read, late} {
-			b.Take("duty", b.MustRecord(r.ID), "close", matter.Input{})
-		}
-		if b.Advance(time.Minute); b.unit(oldGrid).Text("parent") != newVillage {
-			t.Error("the grid stays although nothing is addressed to its village any more")
+		if b.unit(oldGrid).Text("parent") != newVillage {
+			t.Error("the grid has not moved")
 		}
 	})
 }
