@@ -167,7 +167,7 @@ func TestMergerTakesNoLiveNoticeAway(t *testing.T) {
 }
 
 func TestMergerTakesNoEvacuationListAway(t *testing.T) {
-	atLevels(t, []uint16{5}, func(t *testing.T, b twoVillages) {
+	withTwoVillages(t, func(t *testing.T, b twoVillages) {
 		response := b.MustCreate("duty", "incident", "",
 			map[string]any{"title": "溪水上涨", "plan": "flood", "level": "4", "village": newVillage, "content": "三户被困。"})
 		evacuate := func(title, village string) {
