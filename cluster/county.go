@@ -78,7 +78,7 @@ type Config struct {
 	Needs func() uint16
 	// Level is the level in force on the box alone, at which a county that it founds begins. It may be nil.
 	Level func() uint16
-	// Expect is told the level of the county before the box joins it. It may be nil.
+	// Expect is told the level of the county before the box joins or founds it. It may be nil.
 	Expect func(level uint16) error
 	// Heir: the box has the keys of its organisation from the county, in place of
 	// one that is dead. See Join.
@@ -228,6 +228,10 @@ func Found(ctx context.Context, c Config, listen string, addresses []string) (*M
 	if err := c.certifySelf(cluster); err != nil {
 		return nil, err
 	}
+	level, err := c.foundingLevel()
+	if err != nil {
+		return nil, err
+	}
 	ended, incarnation, err := c.Federate(ctx, cluster, m.Generation)
 	if err != nil {
 		return nil, err
@@ -239,17 +243,24 @@ func Found(ctx context.Context, c Config, listen string, addresses []string) (*M
 	if _, done := member.order.County(); done {
 		return member, nil
 	}
-	needs := uint16(0)
-	if c.Needs != nil { // or the order could not take what the box said alone
-		needs = c.Needs()
-	}
-	if c.Level != nil {
-		needs = max(needs, c.Level())
-	}
-	if err := member.found(ctx, cluster, needs, ended, incarnation); err != nil {
+	if err := member.found(ctx, cluster, level, ended, incarnation); err != nil {
 		return nil, errors.Join(err, member.Close())
 	}
 	return member, nil
+}
+
+// foundingLevel returns the level at which the county begins. The box is told of it, since it restates its accounts at once.
+func (c *Config) foundingLevel() (level uint16, err error) {
+	if c.Needs != nil { // or the order could not take what the box said alone
+		level = c.Needs()
+	}
+	if c.Level != nil {
+		level = max(level, c.Level())
+	}
+	if c.Expect != nil {
+		err = c.Expect(level)
+	}
+	return level, err
 }
 
 // certifySelf makes the authority and this box's certificate.
