@@ -24,7 +24,11 @@ func Build(commit string) (string, error) {
 	if err != nil {
 		return "", err
 	}
-	built := filepath.Join(cache, "fengqiao", "released", commit+"-testclock")
+	version, err := Version(commit)
+	if err != nil {
+		return "", err
+	}
+	built := filepath.Join(cache, "fengqiao", "released", version+"-testclock")
 	if _, err := os.Stat(built); !errors.Is(err, fs.ErrNotExist) {
 		return built, err
 	}
@@ -44,7 +48,7 @@ func Build(commit string) (string, error) {
 	if err != nil {
 		return "", err
 	}
-	cmd := exec.Command("go", "build", "-buildvcs=false", "-trimpath", "-ldflags", "-s -w -X main.version="+commit,
+	cmd := exec.Command("go", "build", "-buildvcs=false", "-trimpath", "-ldflags", "-s -w -X main.version="+version,
 		"-overlay", overlay, "-o", "fengqiao", "./cmd/fengqiao")
 	cmd.Dir, cmd.Env = dir, append(os.Environ(), "CGO_ENABLED=0")
 	if out, err := cmd.CombinedOutput(); err != nil {

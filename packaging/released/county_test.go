@@ -17,13 +17,21 @@ import (
 
 // TestReleasedCountyGoesOn: what a township wrote under the release while its
 // line was cut reaches the county after both have today's release, by the
-// line or on a stick that the release wrote.
+// line or on a stick that the release wrote. It gets the verdicts that the
+// township had given, also if that has lost its store meanwhile.
 func TestReleasedCountyGoesOn(t *testing.T) {
 	eachSample(t, func(t *testing.T, sample boxtest.Sample) {
-		for _, way := range []string{"line", "stick"} {
+		for _, way := range []string{"line", "stick", "new store"} {
 			t.Run(way, func(t *testing.T) {
 				t.Parallel()
-				goOn(t, boxtest.Unpack(t, sample.Name), way == "stick")
+				dir := boxtest.Unpack(t, sample.Name)
+				town := filepath.Join(dir, "town")
+				verdicts := boxtest.VerdictsOf(t, town)
+				if way == "new store" {
+					boxtest.New(t, "", town).Rebuild()
+				}
+				goOn(t, dir, way == "stick")
+				verdicts.StayIn(t, town)
 			})
 		}
 	})

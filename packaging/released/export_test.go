@@ -40,7 +40,7 @@ func TestExportKeepsItsFileNames(t *testing.T) {
 	t.Parallel()
 	dir := boxtest.Unpack(t, released.Baseline)
 	stored := filepath.Join(dir, "lone-lists")
-	fresh, _ := boxtest.Found(t, boxtest.Today(t), boxtest.TownCode, false)
+	fresh, _ := boxtest.Found(t, boxtest.Today(t), boxtest.TownCode)
 	keepsExportNames(t, fresh, stored)
 	keepsExportNames(t, boxtest.SampleBox(t, boxtest.Today(t), dir, "lone"), stored)
 }

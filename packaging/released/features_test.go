@@ -30,8 +30,10 @@ func TestReleasedFeaturesWork(t *testing.T) {
 				defer closed(t, n)
 				server := httptest.NewServer(n.Handler())
 				defer server.Close()
-				kept := keptOf(t, dir)
-				useFeatures(t, dir, server.URL, kept)
+				kept := keptIn[boxtest.Kept](t, filepath.Join(dir, "credentials.json"))
+				confirmKeys(t, server.URL, box)
+				useFeatures(t, server.URL, kept)
+				usePortal(t, filepath.Join(dir, "portal"), server.URL, kept.Receipt, sample.Release.Level < 5)
 				if sample.Level >= 3 {
 					useLevel3(t, server.URL, kept.Level3, clock, box == "lone" || sample.Level > 3)
 				}
@@ -40,15 +42,22 @@ func TestReleasedFeaturesWork(t *testing.T) {
 	})
 }
 
-func keptOf(t *testing.T, dir string) (kept boxtest.Kept) {
-	text, err := os.ReadFile(filepath.Join(dir, "credentials.json"))
+// confirmKeys does what the administrator of a restored box must do before other systems are let in again.
+func confirmKeys(t *testing.T, url, box string) {
+	if box == "restored" {
+		boxtest.SignIn(t, url, "system_admin", boxtest.Password).Do(http.MethodDelete, "/restore-review", nil, nil)
+	}
+}
+
+func keptIn[Kept any](t *testing.T, file string) (kept Kept) {
+	text, err := os.ReadFile(file)
 	if err = errors.Join(err, json.Unmarshal(text, &kept)); err != nil {
 		t.Fatal(err)
 	}
 	return kept
 }
 
-func useFeatures(t *testing.T, dir, url string, kept boxtest.Kept) {
+func useFeatures(t *testing.T, url string, kept boxtest.Kept) {
 	leader := boxtest.SignIn(t, url, "lead01", boxtest.Password)
 
 	if outcome := boxtest.SendTicket(t, url, kept.APIKey); outcome != "same" {
@@ -75,24 +84,25 @@ func useFeatures(t *testing.T, dir, url string, kept boxtest.Kept) {
 		t.Errorf("the displays are %+v", d)
 	}
 	boxtest.Fetch(t, http.MethodGet, url+"/api/v1/wall/snapshot", "", map[string]string{"Cookie": "fq_display=" + kept.DisplayToken})
-
-	usePortal(t, filepath.Join(dir, "portal"), url, kept.Receipt)
 }
 
 // usePortal serves a stored portal directory with today's binary. The receipt still opens, and the waiting report reaches the desk.
-func usePortal(t *testing.T, dir, boxURL string, receipt map[string]string) {
-	p := boxtest.StartPortal(t, boxtest.Today(t), dir)
+func usePortal(t *testing.T, dir, boxURL string, receipt map[string]string, byStick bool) {
+	p := boxtest.StartPortal(t, boxtest.Today(t), dir, boxtest.FreeAddress(t))
 	if page := p.Submit(t, "/receipt", receipt); !strings.Contains(page, boxtest.Report) {
 		t.Errorf("the citizen's receipt opens this page: %s", page)
 	}
-	drive := t.TempDir()
-	p.Tool("window", "stick", drive, "--boxes", p.Boxes)
-	files := fileNames(t, drive)
-	messages, err := os.ReadFile(filepath.Join(drive, files[0]))
-	if err != nil {
-		t.Fatal(err)
+	if byStick {
+		drive := t.TempDir()
+		p.Tool("window", "stick", drive, "--boxes", p.Boxes)
+		messages, err := os.ReadFile(filepath.Join(drive, fileNames(t, drive)[0]))
+		if err != nil {
+			t.Fatal(err)
+		}
+		boxtest.SignIn(t, boxURL, "duty01", boxtest.Password).Do(http.MethodPut, "/window/stick", messages, nil)
+	} else {
+		p.Pair(t, boxURL)
 	}
-	boxtest.SignIn(t, boxURL, "duty01", boxtest.Password).Do(http.MethodPut, "/window/stick", messages, nil)
 	boxtest.Wait(t, "the report that waited in the portal does not reach the desk", func() bool {
 		for _, matter := range boxtest.Shown(t, boxURL) {
 			if content, _ := matter.Fields["content"].(string); strings.HasSuffix(content, boxtest.Report) {
@@ -116,11 +126,7 @@ func useLevel3(t *testing.T, url string, kept boxtest.Level3, clock then, hasVie
 		answers["/lists/views"] = boxtest.View
 	}
 	for path, words := range answers {
-		boxtest.Wait(t, path+" does not have "+words, func() bool {
-			var answer []byte
-			duty.Do(http.MethodGet, path, nil, &answer)
-			return strings.Contains(string(answer), words)
-		})
+		boxtest.Wait(t, path+" does not have "+words, func() bool { return duty.Sees(path, words) })
 	}
 	now, _ := clock.Now()
 	boxtest.NeedsSecondFactor(t, url, "security_admin", kept.SecondFactor, time.UnixMilli(now))

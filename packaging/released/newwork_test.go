@@ -23,14 +23,14 @@ func TestReleasedBoxesTakeNewWork(t *testing.T) {
 		for _, box := range sample.Boxes() {
 			t.Run(box, func(t *testing.T) {
 				t.Parallel()
-				writeOn(t, sample, dir, box)
+				writeOn(t, dir, box)
 				check(t, filepath.Join(dir, box))
 			})
 		}
 	})
 }
 
-func writeOn(t *testing.T, sample boxtest.Sample, dir, box string) {
+func writeOn(t *testing.T, dir, box string) {
 	n := open(t, filepath.Join(dir, box), timeOf(t, dir), nil)
 	defer closed(t, n)
 	server := httptest.NewServer(n.Handler())
@@ -42,18 +42,11 @@ func writeOn(t *testing.T, sample boxtest.Sample, dir, box string) {
 		t.Errorf("the new matter is %+v", got)
 	}
 	if box == "lone" {
+		awaitBaselineLevel(t, n)
 		dispatchedEventHasItsMessage(t, duty, boxtest.Shown(t, server.URL))
-	}
-	if box == "lone" && sample.Level >= 2 { // Level 1 knows no other systems.
 		keyReadsOldMatters(t, server.URL, n)
 	}
 	briefHasOldWorkAndDecisions(t, duty)
-	if box != "county" { // which has no such desk
-		var callouts struct{ Waits bool }
-		if duty.Do(http.MethodGet, "/callouts", nil, &callouts); callouts.Waits != (sample.Level < 2) {
-			t.Errorf("call-outs need level 2; at level %d the desk is told that they wait: %t", sample.Level, callouts.Waits)
-		}
-	}
 	if box == "lone" || box == "county" { // These keep a calendar.
 		boxtest.Wait(t, "the upgrade does not bring the holidays of 2027", func() bool { return hasHolidays(duty, 2027) })
 	}
@@ -98,21 +91,9 @@ func hasHolidays(p *boxtest.Person, year int) bool {
 	return slices.ContainsFunc(calendar.Items, func(y stored) bool { return y.Year == year && y.Off > 0 })
 }
 
-// keyReadsOldMatters also creates one, which needs no newer rules.
+// keyReadsOldMatters also creates one.
 func keyReadsOldMatters(t *testing.T, url string, n *node.Node) {
-	var system struct{ ID, Key string }
-	settings := map[string]any{"name": "升级后的程序", "may": []string{"read_matters", "write_matters"}, "kinds": []string{"event"},
-		"pace": 600, "until": "2028-01-01"}
-	boxtest.SignIn(t, url, "system_admin", boxtest.Password).Do(http.MethodPost, "/systems", settings, &system)
-	leader := boxtest.SignIn(t, url, "lead01", boxtest.Password)
-	var systems struct {
-		Items []struct{ ID, Version string }
-	}
-	leader.Do(http.MethodGet, "/systems", nil, &systems)
-	seen := systems.Items[len(systems.Items)-1].Version
-	leader.Do(http.MethodPut, "/systems/"+system.ID+"/approval", map[string]any{"agreed": true, "seen": seen}, nil)
-
-	key := map[string]string{"credential": system.Key, "limit": "200"}
+	key := map[string]string{"credential": boxtest.IssueKey(t, url, "升级后的程序"), "limit": "200"}
 	var created struct{ ID string }
 	var page struct{ Items []struct{ ID, Title string } }
 	event := map[string]any{"kind": "event", "fields": map[string]any{"title": "程序登记的示例", "type": "01"}}

@@ -19,14 +19,16 @@ func TestOutdatedBoxIsNamed(t *testing.T) {
 		boxtest.Listen(t, filepath.Join(dir, "county"), place)
 		county := open(t, filepath.Join(dir, "county"), timeOf(t, dir), nil)
 		defer closed(t, county)
-		if strings.HasPrefix(sample.Name, released.Baseline) {
+		if sample.Release.Commit == released.Baseline {
 			if said := saysOutdated(t, county, "en"); len(said) > 0 {
 				t.Errorf("the baseline counts as outdated: %q", said)
 			}
 			return
 		}
-		for lang, sentence := range map[string]string{"zh": "请先升级 枫桥镇 的机器：它的版本太旧", "en": "upgrade the box of 枫桥镇 first: its release is too old"} {
-			if said := saysOutdated(t, county, lang); !slices.Equal(said, []string{"health: " + sentence, boxtest.TownCode + ": " + sentence}) {
+		sentences := map[string]string{"zh": "请先升级 枫桥镇 的机器：它的版本早于 0.5", "en": "upgrade the box of 枫桥镇 first: its release is older than 0.5"}
+		for lang, sentence := range sentences {
+			if said := saysOutdated(t, county, lang); !slices.Contains(said, "health: "+sentence) ||
+				!slices.Contains(said, boxtest.TownCode+": "+sentence) {
 				t.Errorf("the county's box says %q", said)
 			}
 		}
@@ -42,6 +44,8 @@ func TestOutdatedBoxIsNamed(t *testing.T) {
 		boxtest.Wait(t, "an upgraded box is still named", func() bool {
 			return len(saysOutdated(t, county, "en"))+len(saysOutdated(t, town, "en")) == 0
 		})
+		awaitBaselineLevel(t, county)
+		awaitBaselineLevel(t, town)
 		if err := standby(); err != nil {
 			t.Errorf("the upgraded box cannot become a standby: %v", err)
 		}

@@ -13,6 +13,9 @@ import (
 // Baseline is the newest release. Programs, mixed counties and taking an upgrade back are held to it alone.
 const Baseline = "60224317"
 
+// Outdated is the release before the baseline. Only its stored data is supported.
+const Outdated = "c2a23a44"
+
 // Release is a version whose stored data must open.
 type Release struct {
 	Commit string
@@ -30,15 +33,35 @@ func Releases() []Release {
 	}
 }
 
+// Version returns the version that a commit's packages carry.
+func Version(commit string) (string, error) {
+	top, err := repository(commit)
+	if err != nil {
+		return "", err
+	}
+	return output(filepath.Join(top, "packaging", "version.sh"), commit)
+}
+
+// repository returns the top of the checkout, whose history must have the commit.
+func repository(commit string) (top string, err error) {
+	if top, err = output("git", "rev-parse", "--show-toplevel"); err != nil {
+		return "", fmt.Errorf("released: no git history here, so release %s cannot be built: %w", commit, err)
+	}
+	if _, err := output("git", "cat-file", "-e", commit); err != nil {
+		return "", fmt.Errorf("released: the git history here lacks %s; a clone of full depth has it (git fetch --unshallow): %w", commit, err)
+	}
+	return top, nil
+}
+
 // Sources writes the files of a commit into an empty directory.
 func Sources(commit, dir string) error {
-	top, err := output("git", "rev-parse", "--show-toplevel")
+	top, err := repository(commit)
 	if err != nil {
-		return fmt.Errorf("released: no git history here, so release %s cannot be built: %w", commit, err)
+		return err
 	}
 	packed := filepath.Join(dir, ".sources.tar")
 	if _, err := output("git", "-C", top, "archive", "--output", packed, commit); err != nil {
-		return fmt.Errorf("released: the git history here lacks %s; a clone of full depth has it (git fetch --unshallow): %w", commit, err)
+		return err
 	}
 	if _, err := output("tar", "-xf", packed, "-C", dir); err != nil {
 		return err

@@ -48,10 +48,16 @@ func timeOf(t *testing.T, dir string) then { return then{boxtest.Made(t, dir), t
 // says otherwise.
 func open(t *testing.T, dir string, clock service.Clock, dial func(context.Context, string) (net.Conn, error)) *node.Node {
 	t.Helper()
-	if dial == nil {
-		dial = func(context.Context, string) (net.Conn, error) { return nil, errors.New("no line") }
+	return openWith(t, node.Options{Dir: dir, Clock: clock, Dial: dial})
+}
+
+func openWith(t *testing.T, o node.Options) *node.Node {
+	t.Helper()
+	o.Fatal = func(err error) { t.Error(err) }
+	if o.Dial == nil {
+		o.Dial = func(context.Context, string) (net.Conn, error) { return nil, errors.New("no line") }
 	}
-	n, err := node.New(node.Options{Dir: dir, Clock: clock, Dial: dial, Fatal: func(err error) { t.Error(err) }})
+	n, err := node.New(o)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -59,8 +65,9 @@ func open(t *testing.T, dir string, clock service.Clock, dial func(context.Conte
 }
 
 // TestReleasedBoxesOpenWhole: what the release stored is whole, its people
-// sign in, and they see and export the same; also when the store is made
-// again from the journal.
+// sign in, they see and export the same, and every operation keeps its
+// verdict; also when the store is made again from the journal, and after a
+// standalone box has risen to the baseline's level.
 func TestReleasedBoxesOpenWhole(t *testing.T) { eachSample(t, openWhole) }
 
 // restoreLone restores the backup of the lone box into the folder "restored".
@@ -82,6 +89,10 @@ func openWhole(t *testing.T, sample boxtest.Sample) {
 		restoreLone(t, dir)
 		boxes = append(boxes, "restored")
 	}
+	verdicts := map[string]boxtest.Verdicts{}
+	for _, box := range sample.Boxes() {
+		verdicts[box] = boxtest.VerdictsOf(t, filepath.Join(dir, box))
+	}
 	for _, box := range boxes {
 		like := box
 		if box == "restored" {
@@ -93,20 +104,34 @@ func openWhole(t *testing.T, sample boxtest.Sample) {
 			if box == "county" {
 				boxtest.Listen(t, home, "127.0.0.1:0")
 			}
-			var applied uint64
-			for _, store := range []string{"as it was", "made again"} {
+			stored, applied := verdicts[like], uint64(0)
+			stores := []string{"as it was", "made again"}
+			if like == "lone" && sample.Level < envelope.BaselineLevel {
+				stores = append(stores, "raised", "raised and made again")
+			}
+			for _, store := range stores {
+				raised := strings.HasPrefix(store, "raised")
 				check(t, home)
-				n := open(t, home, clock, nil)
+				o := node.Options{Dir: home, Clock: clock}
+				if !raised {
+					o.Programs = boxtest.InTrial(t)
+				}
+				n := openWith(t, o)
+				if raised {
+					awaitBaselineLevel(t, n)
+				}
 				// A lost store gets the work of other boxes in the background, and a replaced box has its accounts from one.
 				boxtest.Wait(t, "the history is not applied again", func() bool { return status(t, n).Applied >= applied })
 				applied = status(t, n).Applied
-				same(t, store, n, home, filepath.Join(dir, like))
-				if err := n.Close(); err != nil {
-					t.Error(err)
+				same(t, store, n, filepath.Join(dir, like), raised)
+				if !raised { // The newer kinds have other headings.
+					sameLists(t, store, home, filepath.Join(dir, like))
 				}
-				if err := os.Remove(filepath.Join(home, "store.db")); err != nil {
-					t.Fatal(err)
-				}
+				closed(t, n)
+				stored.StayIn(t, home)
+				// A new store meets pending work before the county's kinds. TestReleasedCountyGoesOn follows that work to its verdict.
+				stored = boxtest.VerdictsOf(t, home).Final()
+				boxtest.New(t, "", home).Rebuild()
 			}
 		})
 	}
@@ -124,23 +149,30 @@ func check(t *testing.T, dir string) {
 var renamed = strings.NewReplacer(",已报公安,", ",已上报激化风险,", ",指挥室坐席,", ",值班员,", ",站办所人员,", ",站所人员,", ",站办所,", ",站所,",
 	",办结待核实,", ",待核实,", ",当场办结,", ",已当场处理,", ",核实通过,", ",待办结,")
 
-// same compares what a box shows and exports with what was stored beside it.
-func same(t *testing.T, store string, n *node.Node, home, like string) {
+// same compares what a box shows with what was stored beside it.
+func same(t *testing.T, store string, n *node.Node, like string, raised bool) {
 	t.Helper()
 	server := httptest.NewServer(n.Handler())
 	defer server.Close()
 	before, now := boxtest.Stored(t, like), boxtest.Shown(t, server.URL)
 	for id, matter := range before {
-		if !reflect.DeepEqual(now[id], matter) {
-			t.Errorf("store %s: a matter was\n%+v and is\n%+v", store, matter, now[id])
+		if shown := now[id]; !reflect.DeepEqual(shown, matter) {
+			t.Errorf("store %s: a matter was\n%+v and is\n%+v", store, matter, shown)
 		}
 	}
 	if len(now) != len(before) {
 		t.Errorf("store %s: %d matters, there were %d", store, len(now), len(before))
 	}
 	for _, answer := range boxtest.Answers(t, like) {
-		answer.Check(t, server.URL)
+		if !raised || answer.Path != "/inbox" { // A row that was put off is back once its matter has come under a newer kind.
+			answer.Check(t, server.URL)
+		}
 	}
+}
+
+// sameLists compares what a running box exports with what was stored beside it.
+func sameLists(t *testing.T, store, home, like string) {
+	t.Helper()
 	door, err := control.Dial(home)
 	if err != nil {
 		t.Fatal(err)
@@ -177,4 +209,10 @@ func columns(t *testing.T, list []byte, n int) [][]string {
 		}
 	}
 	return rows
+}
+
+// awaitBaselineLevel waits for the level to which older data rises by itself.
+func awaitBaselineLevel(t *testing.T, n *node.Node) {
+	t.Helper()
+	boxtest.Wait(t, "the box does not rise to the baseline's level", func() bool { return status(t, n).Level == envelope.BaselineLevel })
 }

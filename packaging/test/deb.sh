@@ -94,7 +94,7 @@ grep -q 'is too old' <<<"$said" && fail "the downgrade to the baseline is warned
 outside "the downgrade"
 dpkg -i "$new" >/dev/null
 outside "the second upgrade"
-said="$(/var/lib/dpkg/info/fengqiao.prerm upgrade 2026.12.29.1333+g35a668dc 2>&1)" # as dpkg calls it before a downgrade
+said="$(/var/lib/dpkg/info/fengqiao.prerm upgrade 2027.01.04.2011+gc2a23a44 2>&1)" # as dpkg calls it before a downgrade
 grep -q 'is too old' <<<"$said" || fail "a downgrade below the baseline is not warned of"
 fengqiao key move inside >/dev/null
 [ "$before" = "$(sha256sum "$data/identity/box.json")" ] || fail "the move back did not give the same box.json"

@@ -20,6 +20,7 @@ ascending 1f844c2 "$("$version")"
 ascending '0~de1ca4a5' "$("$version")"
 ascending 2026.12.29.1333+g35a668dc "$("$version")"
 ascending 2027.01.04.2011+gc2a23a44 "$("$version")"
+ascending 2027.01.09.2448+g60224317 "$("$version")"
 
 # Twelve commits include several on one day, one from a clock that was behind, and a new year.
 scratch=$(mktemp -d)

@@ -14,47 +14,135 @@ import (
 	"github.com/fengqiao/fengqiao/packaging/released/internal/boxtest"
 )
 
-// TestTwoReleasesInOneCounty: a county changes its release box by box. The baseline is the township beside today's county, and the
-// county beside today's township. Matters go both ways, both have equal bases, and each box can go back until the level is raised.
-func TestTwoReleasesInOneCounty(t *testing.T) { atLevels(t, upgradeBoxByBox, 1, 3, baselineLevel) }
+// TestCountyUpgradesBoxByBox upgrades a county of the baseline in both orders, while one township is cut off and people work.
+func TestCountyUpgradesBoxByBox(t *testing.T) {
+	atLevels(t, func(t *testing.T, level uint16) {
+		for name, countyFirst := range map[string]bool{"county first": true, "townships first": false} {
+			t.Run(name, func(t *testing.T) {
+				t.Parallel()
+				upgradeBoxByBox(t, level, countyFirst)
+			})
+		}
+	}, envelope.BaselineLevel-1, envelope.BaselineLevel)
+}
 
-func upgradeBoxByBox(t *testing.T, level uint16) {
-	now, before := boxtest.Today(t), boxtest.Baseline(t)
-	for name, programs := range map[string][2]string{"older township": {now, before}, "older county": {before, now}} {
-		t.Run(name, func(t *testing.T) {
-			t.Parallel()
-			county, town := mixedCounty(t, level, programs[0], programs[1])
-			handOver(t, county, town, "两个版本")
-			countyLooksAfterTheTownship(t, county)
-			if _, err := county.Try("", "county", "level", fmt.Sprint(baselineLevel+1)); err == nil {
-				t.Error("rules came into force that a box does not know")
-			}
-
-			for _, program := range []string{now, before, now} { // updated, taken back, updated
-				for _, b := range []*boxtest.Box{county, town} {
-					b.Restart(program)
-				}
-				boxtest.Agree(t, county, town)
-				handOver(t, county, town, "换了版本")
-				if program == now { // The earlier release then starts with the copy on its disk.
-					countyCopiesTheAudit(t, county)
-				}
-			}
-			if after := standsAt(t, county).Level; after != level {
-				t.Fatalf("the upgrade alone took the county from level %d to %d", level, after)
-			}
-			if level == envelope.Level {
-				return // Today's code has no newer rules than these.
-			}
-			boxtest.Wait(t, "the level is not proposed", func() bool { return standsAt(t, county).NextLevel == envelope.Level })
-			if out := county.Tool("county", "status"); !strings.Contains(out, "fengqiao county level ") {
-				t.Errorf("county status does not offer the level: %s", out)
-			}
-			county.Tool("county", "level", fmt.Sprint(envelope.Level))
-			boxtest.Wait(t, "the township does not hear of it", func() bool { return standsAt(t, town).Level == envelope.Level })
-			handOver(t, county, town, "新规则")
-		})
+func upgradeBoxByBox(t *testing.T, level uint16, countyFirst bool) {
+	county, town, remote, network := countyOnANetwork(t, level)
+	all := []*boxtest.Box{county, town, remote}
+	addLateWork(t, county, town)
+	boxtest.Agree(t, all...)
+	work, verdicts := newWork(t, all...), map[*boxtest.Box]boxtest.Verdicts{}
+	upgrade := func(b *boxtest.Box) {
+		b.Stop()
+		verdicts[b] = boxtest.VerdictsOf(t, b.Dir)
+		b.Restart(boxtest.Today(t))
+		work.atEachBox()
+		handOver(t, county, town, "升级期间")
+		countyLooksAfterTheTownship(t, county)
 	}
+
+	network.CutOff(remote)
+	work.atEachBox()
+	if countyFirst {
+		upgrade(county)
+		upgrade(town)
+	} else {
+		upgrade(remote)
+		upgrade(town)
+		expectLevel(t, level, all...)
+		upgrade(county)
+	}
+	expectWait(t, county, boxtest.OtherTownCode)
+	expectLevel(t, level, all...)
+
+	network.CutOff(nil)
+	awaitLevel(t, envelope.BaselineLevel, all...)
+	work.atEachBox()
+	if countyFirst { // The baseline has followed the raise.
+		if _, err := county.Try("", "county", "level", fmt.Sprint(envelope.Level)); err == nil {
+			t.Fatal("rules came into force that a box does not know")
+		}
+		boxtest.Agree(t, all...)
+		upgrade(remote)
+	}
+	expectWeek(t, county)
+	expectLevel(t, envelope.BaselineLevel, all...)
+
+	for _, store := range []string{"as it was", "made again"} {
+		t.Log("the store is", store)
+		work.isWhole()
+		for _, b := range all {
+			b.Stop()
+		}
+		for _, b := range all {
+			verdicts[b].StayIn(t, b.Dir)
+			verdicts[county].StayIn(t, b.Dir)
+			b.Rebuild()
+			b.Start()
+		}
+	}
+}
+
+// countyOnANetwork has the baseline make a county with two townships, either of which can be cut off.
+func countyOnANetwork(t *testing.T, level uint16) (county, town, remote *boxtest.Box, network *boxtest.Network) {
+	program, listen := boxtest.Baseline(t), boxtest.FreeAddress(t)
+	network = boxtest.NewNetwork(t, listen)
+	county, _ = foundCounty(t, level, program, listen)
+	county.Tool("county", "address", "--listen", listen, "--address", network.Address)
+	town, remote = joined(t, county, program, boxtest.TownCode), joined(t, county, program, boxtest.OtherTownCode)
+	boxtest.Agree(t, county, town, remote)
+	return county, town, remote, network
+}
+
+// TestCountyGoesBack upgrades a county of the baseline, which takes it to the baseline's level. Then each box goes back in turn,
+// and forward again. Only the administrator brings the newest level in.
+func TestCountyGoesBack(t *testing.T) {
+	atLevels(t, func(t *testing.T, level uint16) {
+		now, before := boxtest.Today(t), boxtest.Baseline(t)
+		county, town := smallCounty(t, level, before)
+		work := newWork(t, county, town)
+		for _, program := range []string{now, before, now} {
+			for _, b := range []*boxtest.Box{county, town} {
+				b.Restart(program)
+				awaitLevel(t, envelope.BaselineLevel, county, town)
+				work.atEachBox()
+				handOver(t, county, town, "换了版本")
+			}
+			countyCopiesTheAudit(t, county) // The next release then starts with the copy on its disk.
+			work.isWhole()
+		}
+		expectWeek(t, county)
+		if out := county.Tool("county", "status"); !strings.Contains(out, "fengqiao county level ") {
+			t.Errorf("county status does not offer the level: %s", out)
+		}
+		county.Tool("county", "level", fmt.Sprint(envelope.Level))
+		awaitLevel(t, envelope.Level, county, town)
+		handOver(t, county, town, "新规则")
+		work.isWhole()
+	}, envelope.BaselineLevel-1, envelope.BaselineLevel)
+}
+
+// TestNewBoxBesideTheBaseline has a new box of either release join a county of the other.
+func TestNewBoxBesideTheBaseline(t *testing.T) {
+	t.Parallel()
+	now, before := boxtest.Today(t), boxtest.Baseline(t)
+	t.Run("older township", func(t *testing.T) {
+		t.Parallel()
+		county, _ := foundCounty(t, envelope.BaselineLevel, now, boxtest.FreeAddress(t))
+		handOver(t, county, joined(t, county, before, boxtest.TownCode), "两个版本")
+	})
+	t.Run("older county", func(t *testing.T) {
+		t.Parallel()
+		county, _ := foundCounty(t, envelope.BaselineLevel-1, before, boxtest.FreeAddress(t))
+		town, _ := boxtest.Found(t, now, boxtest.TownCode, boxtest.OlderCounty)
+		token := boxtest.TokenOf(county.Tool("county", "token", "--for", boxtest.TownCode))
+		if _, err := town.Try("", "join", token); !strings.Contains(fmt.Sprint(err), "level") {
+			t.Fatalf("a new box that joins below the baseline's level is told: %v", err)
+		}
+		county.Tool("county", "level", fmt.Sprint(envelope.BaselineLevel))
+		town.Tool("join", token)
+		handOver(t, county, town, "两个版本")
+	})
 }
 
 // countyLooksAfterTheTownship checks what boxes exchange: checks, support bundles and the audit.
@@ -79,6 +167,7 @@ func countyCopiesTheAudit(t *testing.T, county *boxtest.Box) {
 // answers with a note.
 func handOver(t *testing.T, county, town *boxtest.Box, title string) {
 	t.Helper()
+	boxtest.Agree(t, county, town)
 	duty, officer := town.SignIn("duty01"), county.SignIn("duty01")
 	r := duty.Create("event", "register", map[string]any{"title": title, "type": "01"})
 	duty.Step(r, "note", nil, nil, "移交前的备注")

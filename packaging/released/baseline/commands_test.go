@@ -40,9 +40,6 @@ func commandLines(t *testing.T, program string, command ...string) (entries []st
 	return entries
 }
 
-// withdrawn are gone on purpose. The changelog says what to do instead.
-var withdrawn = []string{"backup schedule --off"}
-
 // TestReleasedCommandsRemain checks that a script written for the baseline finds its commands and flags.
 func TestReleasedCommandsRemain(t *testing.T) {
 	t.Parallel()
@@ -51,7 +48,7 @@ func TestReleasedCommandsRemain(t *testing.T) {
 		t.Fatalf("the help of the baseline was not understood: %q", before)
 	}
 	for _, entry := range before {
-		if !slices.Contains(now, entry) && !slices.Contains(withdrawn, entry) {
+		if !slices.Contains(now, entry) {
 			t.Errorf("gone or changed: %s", entry)
 		}
 	}

@@ -31,9 +31,6 @@ func eachRelease(t *testing.T, test func(*testing.T, released.Release)) {
 	}
 }
 
-// baselineLevel is the newest rules level that the baseline knows.
-const baselineLevel = 4
-
 // atLevels runs a parallel subtest for each rules level.
 func atLevels(t *testing.T, test func(t *testing.T, level uint16), levels ...uint16) {
 	t.Parallel()
@@ -45,11 +42,11 @@ func atLevels(t *testing.T, test func(t *testing.T, level uint16), levels ...uin
 	}
 }
 
-// mixedCounty starts a county's box and one township, each with the given program, and joins them at a rules level.
-func mixedCounty(t *testing.T, level uint16, countyProgram, townProgram string) (county, town *boxtest.Box) {
+// smallCounty has one program start a county's box and a township, and join them at a rules level.
+func smallCounty(t *testing.T, level uint16, program string) (county, town *boxtest.Box) {
 	t.Helper()
-	county, _ = foundCounty(t, level, countyProgram, boxtest.FreeAddress(t))
-	town = joined(t, county, townProgram, boxtest.TownCode)
+	county, _ = foundCounty(t, level, program, boxtest.FreeAddress(t))
+	town = joined(t, county, program, boxtest.TownCode)
 	boxtest.Agree(t, county, town)
 	return county, town
 }
@@ -57,7 +54,7 @@ func mixedCounty(t *testing.T, level uint16, countyProgram, townProgram string) 
 // joined sets a township's box up, and has it join the county.
 func joined(t *testing.T, county *boxtest.Box, program, organisation string) *boxtest.Box {
 	t.Helper()
-	town, _ := boxtest.Found(t, program, organisation, true)
+	town, _ := boxtest.Found(t, program, organisation, boxtest.OlderCounty)
 	town.Tool("join", boxtest.TokenOf(county.Tool("county", "token", "--for", organisation)))
 	return town
 }
@@ -65,9 +62,9 @@ func joined(t *testing.T, county *boxtest.Box, program, organisation string) *bo
 // foundCounty makes a county of one box, and returns its recovery code too.
 func foundCounty(t *testing.T, level uint16, program, address string) (county *boxtest.Box, code string) {
 	t.Helper()
-	county, _ = boxtest.Found(t, program, boxtest.CountyCode, true)
+	county, _ = boxtest.Found(t, program, boxtest.CountyCode, boxtest.OlderCounty)
 	code = boxtest.CodeOf(county.Tool("county", "create", "--listen", address, "--address", address))
-	if level > 1 {
+	if level > standsAt(t, county).Level {
 		county.Tool("county", "level", fmt.Sprint(level))
 	}
 	return county, code
@@ -91,4 +88,22 @@ func replacementToken(t *testing.T, county *boxtest.Box) (token string) {
 		return err == nil
 	})
 	return token
+}
+
+// awaitLevel waits until a rules level is in force on each box.
+func awaitLevel(t *testing.T, level uint16, boxes ...*boxtest.Box) {
+	t.Helper()
+	for _, b := range boxes {
+		boxtest.Wait(t, fmt.Sprint(b.Dir, " does not come to level ", level), func() bool { return standsAt(t, b).Level == level })
+	}
+}
+
+// expectLevel checks that a rules level is still in force on each box.
+func expectLevel(t *testing.T, level uint16, boxes ...*boxtest.Box) {
+	t.Helper()
+	for _, b := range boxes {
+		if now := standsAt(t, b).Level; now != level {
+			t.Fatalf("%s is at level %d instead of %d", b.Dir, now, level)
+		}
+	}
 }

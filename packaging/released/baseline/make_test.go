@@ -18,31 +18,40 @@ import (
 	"github.com/fengqiao/fengqiao/packaging/released/internal/boxtest"
 )
 
-// Boxes of a sample call their county at an address of this machine that nothing else has.
-const address = "127.99.66.33:21946"
+// Boxes of a sample call their county and their portal at addresses of this machine that nothing else has.
+const address, portalAddress = "127.99.66.33:21946", "127.99.66.33:32047"
 
 // TestMakeSamples has the baseline's program make its samples: go test ./packaging/released/baseline -run TestMakeSamples -make
 func TestMakeSamples(t *testing.T) {
 	if !*makeThem {
 		t.Skip("only with -make")
 	}
-	t.Run(released.Baseline, func(t *testing.T) {
-		to := t.TempDir()
-		makeLone(t, to)
-		makeCounty(t, to, baselineLevel)
-		pack(t, to, released.Baseline)
-	})
-	t.Run(boxtest.BaselineAtLevel3, func(t *testing.T) {
-		to := t.TempDir()
-		makeCounty(t, to, 3)
-		pack(t, to, boxtest.BaselineAtLevel3)
-	})
+	for _, sample := range boxtest.Samples() {
+		if sample.Release.Commit == released.Baseline {
+			t.Run(sample.Name, func(t *testing.T) {
+				to := t.TempDir()
+				makeLone(t, to, sample.Level)
+				makeCounty(t, to, sample.Level)
+				if sample.Level >= 5 {
+					makeSole(t, to)
+				}
+				pack(t, to, sample.Name)
+			})
+		}
+	}
+}
+
+// foundAt has the release that brought a level set a box up, and the baseline run it from then on.
+func foundAt(t *testing.T, level uint16, organisation string) (*boxtest.Box, api.Sheet) {
+	b, sheet := boxtest.Found(t, boxtest.Program(t, released.Releases()[level-1].Commit), organisation)
+	b.Restart(boxtest.Baseline(t))
+	return b, sheet
 }
 
 // makeLone has something of everything that a township writes, and is saved
 // as an archive too.
-func makeLone(t *testing.T, to string) {
-	b, sheet := boxtest.Found(t, boxtest.Baseline(t), boxtest.TownCode, false)
+func makeLone(t *testing.T, to string, level uint16) {
+	b, sheet := foundAt(t, level, boxtest.TownCode)
 	b.Tool("import", "stations", boxtest.WriteFile(t, "stations.csv", "代码,名称,上级\n330681109-S01,示例中队,枫桥镇\n"))
 	addMediator(t, b)
 	boxtest.Hire(t, b, "lead01", "示例领导", "leader", boxtest.TownCode)
@@ -73,12 +82,17 @@ func makeLone(t *testing.T, to string) {
 		map[string]any{"title": "示例来信", "channel": "letter", "class": "suggestion", "content": "反映示例情况"},
 	)
 
-	answers := addLevel4(t, b)
-	addFeatures(t, to, b)
+	portal := boxtest.StartPortal(t, boxtest.Baseline(t), filepath.Join(to, "portal"), portalAddress)
+	defer portal.Close()
+	answers := append(addLevel4(t, b), addLevel5(t, filepath.Join(to, "lone"), b, portal, level)...)
+	answers = append(answers, addSettings(b, level)...)
+	kept := addFeatures(t, b)
 	finish(t, to, "lone", b, answers...)
 	b.Start()
 	b.Tool("backup", "create", "--to", to)
 	b.Stop()
+	kept.Receipt = leaveReport(t, portal)
+	writeJSON(t, filepath.Join(to, "credentials.json"), kept)
 	archives, err := filepath.Glob(filepath.Join(to, "*.fqb"))
 	if err != nil || len(archives) != 1 {
 		t.Fatal(archives, err)
@@ -104,29 +118,24 @@ func registerDispute(mediator *boxtest.Person) api.Record {
 // makeCounty has a county's box and a township whose last work waits, since
 // the county's box was off; and then a box that replaced the township's.
 func makeCounty(t *testing.T, to string, level uint16) {
-	county, code := foundCounty(t, level, boxtest.Baseline(t), address)
-	town, _ := boxtest.Found(t, boxtest.Baseline(t), boxtest.TownCode, level < baselineLevel)
+	county, _ := foundAt(t, level, boxtest.CountyCode)
+	code := boxtest.CodeOf(county.Tool("county", "create", "--listen", address, "--address", address))
+	town, _ := foundAt(t, level, boxtest.TownCode)
 	first := town.SignIn("duty01").Create("event", "register", map[string]any{"title": "入网前的示例", "type": "01"})
 	town.Tool("join", boxtest.TokenOf(county.Tool("county", "token", "--for", boxtest.TownCode)))
 	boxtest.Agree(t, county, town)
-	digest := addDigestDecision(t, county, town)
-	duty := town.SignIn("duty01")
-	given := duty.Create("event", "register", map[string]any{"title": "已移交的示例", "type": "01"})
-	handOver := map[string]any{"to": boxtest.CountyCode, "reason": "beyond"}
-	duty.Step(given, "offer", nil, handOver, "")
-	officer := county.SignIn("duty01")
-	boxtest.Wait(t, "the county has no offer", func() bool {
-		return officer.Try(http.MethodGet, "/records/"+given.ID, nil, &given) == nil && given.OfferedTo != ""
-	})
-	offer := given.Timeline[len(given.Timeline)-1]
-	officer.Step(given, "take_over", nil, map[string]any{"offer": offer.Op}, "")
-	boxtest.Agree(t, county, town)
+	boxtest.Hire(t, town, "lead01", "示例领导", "leader", boxtest.TownCode)
+	portal := boxtest.StartPortal(t, boxtest.Baseline(t), filepath.Join(to, "town-portal"), portalAddress)
+	answers := append(addLevel5(t, filepath.Join(to, "town"), town, portal, level), addDigestDecision(t, county, town))
+	portal.Close()
+	addLateWork(t, county, town)
 	finish(t, to, "county", county)
+	duty, handOver := town.SignIn("duty01"), map[string]any{"to": boxtest.CountyCode, "reason": "beyond"}
 	late := duty.Create("event", "register", map[string]any{"title": "断线时的示例", "type": "01"})
 	duty.Step(late, "offer", nil, handOver, "")
 	duty.Step(first, "note", nil, nil, "断线时的备注")
 	town.Tool("relay", "export", "--to", filepath.Join(to, "town.relay"))
-	finish(t, to, "town", town, digest)
+	finish(t, to, "town", town, answers...)
 
 	county.Start()
 	town.Start()
@@ -142,7 +151,30 @@ func makeCounty(t *testing.T, to string, level uint16) {
 	boxtest.Agree(t, county, replaced)
 	replaced.SignIn("duty01").Create("event", "register", map[string]any{"title": "换机后的示例", "type": "01"})
 	boxtest.Agree(t, county, replaced)
-	finish(t, to, "replaced", replaced, digest)
+	finish(t, to, "replaced", replaced, answers...)
+}
+
+// addLateWork has the county take a matter over while its township, which cannot know that, works on it.
+// It leaves verdicts other than applied.
+func addLateWork(t *testing.T, county, town *boxtest.Box) {
+	duty, officer := town.SignIn("duty01"), county.SignIn("duty01")
+	given := duty.Create("event", "register", map[string]any{"title": "已移交的示例", "type": "01"})
+	duty.Step(given, "offer", nil, map[string]any{"to": boxtest.CountyCode, "reason": "beyond"}, "")
+	boxtest.Agree(t, county, town)
+	town.Stop()
+	officer.Do(http.MethodGet, "/records/"+given.ID, nil, &given)
+	officer.Step(given, "take_over", nil, map[string]any{"offer": given.Timeline[len(given.Timeline)-1].Op}, "")
+	boxtest.Agree(t, county)
+	county.Stop()
+	town.Start()
+	duty = town.SignIn("duty01")
+	duty.Step(given, "amend", map[string]any{"title": "迟到的更正"}, map[string]any{"reason": "request"}, "写错了")
+	duty.Step(given, "note", nil, nil, "迟到的备注")
+	county.Start()
+	boxtest.Agree(t, county, town)
+	if !county.SignIn("duty01").Sees("/decisions", `"verdict":"late"`) {
+		t.Error("the township's step is not late")
+	}
 }
 
 // finish stops a box and keeps it as it lies on the disk, with what its

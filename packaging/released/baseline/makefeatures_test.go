@@ -2,7 +2,6 @@ package baseline_test
 
 import (
 	"net/http"
-	"path/filepath"
 	"strings"
 	"testing"
 	"time"
@@ -12,9 +11,8 @@ import (
 )
 
 // addFeatures gives the lone box an API key with a ticket, a register entry, an
-// assessment, a wall display, a public portal and what addLevel3 adds.
-func addFeatures(t *testing.T, to string, b *boxtest.Box) {
-	var kept boxtest.Kept
+// assessment, a wall display and what addLevel3 adds.
+func addFeatures(t *testing.T, b *boxtest.Box) (kept boxtest.Kept) {
 	admin, leader := b.SignIn("system_admin"), b.SignIn("lead01")
 
 	var system struct{ Key string }
@@ -41,25 +39,12 @@ func addFeatures(t *testing.T, to string, b *boxtest.Box) {
 	admin.Do(http.MethodPost, "/displays", map[string]any{"name": "示例大屏", "room": true, "layout": "meeting"}, &display)
 	_, kept.DisplayToken, _ = strings.Cut(display.URL, "token=")
 
-	kept.Receipt = addPortal(t, filepath.Join(to, "portal"), admin)
 	kept.Level3 = addLevel3(t, b)
-
-	writeJSON(t, filepath.Join(to, "credentials.json"), kept)
+	return kept
 }
 
-// addPortal pairs a new portal with the box, and leaves a citizen's report waiting there. It returns the citizen's receipt.
-// The two exchange files, so no box of a sample dials the portal.
-func addPortal(t *testing.T, dir string, admin *boxtest.Person) map[string]string {
-	p := boxtest.StartPortal(t, boxtest.Baseline(t), dir)
-	defer p.Close()
-	invitation, _, _ := strings.Cut(p.Tool("window", "invite", boxtest.TownCode, "--boxes", address,
-		"--public", "http://portal.invalid"), "\n")
-	admin.Do(http.MethodPut, "/window", map[string]any{"invitation": invitation, "apart": true}, nil)
-	var answers []byte
-	admin.Do(http.MethodGet, "/window/stick", nil, &answers)
-	drive := filepath.Dir(boxtest.WriteFile(t, "fengqiao-window-"+boxtest.TownCode+".answers", string(answers)))
-	p.Tool("window", "stick", drive, "--boxes", p.Boxes)
-
+// leaveReport sends a citizen's report to a portal whose box is off. It returns the citizen's receipt.
+func leaveReport(t *testing.T, p boxtest.Portal) map[string]string {
 	path := "/" + boxtest.TownCode + "/send"
 	form := boxtest.HiddenFields(boxtest.Fetch(t, http.MethodGet, p.URL+path, "", nil))["form"]
 	time.Sleep(5 * time.Second) // The portal refuses a form that is filled in faster than a person could.
@@ -83,4 +68,18 @@ func addLevel3(t *testing.T, b *boxtest.Box) boxtest.Level3 {
 	duty.Step(request, "verify", nil, map[string]any{"proof": "in_person"}, "")
 	return boxtest.Level3{Converted: converted.ID, Mentioned: mentioned.ID, DataRequest: request.ID,
 		SecondFactor: requireSecondFactor(t, b.URL)}
+}
+
+// requireSecondFactor has the security administrator require a second factor of that role and enrol one. It returns the secret.
+func requireSecondFactor(t *testing.T, url string) string {
+	admin := boxtest.SignIn(t, url, "security_admin", boxtest.Password)
+	admin.Do(http.MethodPut, "/sign-in/rules", map[string]any{"second_factor": []string{"security_admin"}, "password_days": 0}, nil)
+	return enrol(t, admin)
+}
+
+func enrol(t *testing.T, admin *boxtest.Person) (secret string) {
+	var shown struct{ Secret string }
+	admin.Do(http.MethodPost, "/session/second-factor/secret", struct{}{}, &shown)
+	admin.Do(http.MethodPost, "/session/second-factor", api.SecondCode{Code: boxtest.CodeAt(t, shown.Secret, time.Now())}, nil)
+	return shown.Secret
 }

@@ -21,13 +21,18 @@ response-required-property-removed-with-deprecation err
 response-property-enum-value-added err
 `
 
-// announced are the breaks whose upgrade steps stand in the changelog.
-const announced = `POST /systems/{id}/tickets/preview api path removed without deprecation
-POST /systems/{id}/tickets/sample api path removed without deprecation
-` + "GET /lists/views added the optional property `items/items/query/filter/event_topic` to the response with the `200` status\n" +
-	"GET /lists/views added the new `topic` enum value to the `items/items/query/sort` response property for the response status `200`\n" +
-	"GET /events the response's body `format` changed from `binary` to `none` for status `200`\n" +
-	"GET /wall/events the response's body `format` changed from `binary` to `none` for status `200`\n"
+// announced returns the breaks that the changelog names, as the comparison words them.
+func announced() (lines string) {
+	for property, routes := range map[string][]string{
+		"awaits_level": {"GET /reports/{month}", "POST /reports/{month}", "POST /reports/{month}/sign"},
+		"seal_tagged":  {"GET /session", "POST /session", "POST /session/break-glass", "PUT /session/lock", "POST /session/provider/code"},
+	} {
+		for _, route := range routes {
+			lines += route + " removed the optional property `" + property + "` from the response with the `200` status\n"
+		}
+	}
+	return lines
+}
 
 // TestOpenAPIKeepsTheBaseline: whoever wrote a program for the baseline can use it with today's box.
 func TestOpenAPIKeepsTheBaseline(t *testing.T) {
@@ -38,7 +43,7 @@ func TestOpenAPIKeepsTheBaseline(t *testing.T) {
 	}
 	old, today := filepath.Join(dir, "testdata", "openapi-"+released.Baseline+".json"), filepath.Join(dir, "openapi.json")
 	out, err := exec.Command("go", "tool", "-C", "../../oasdiff", "oasdiff", "breaking", "--format", "singleline", "--fail-on", "WARN",
-		"--severity-levels", boxtest.WriteFile(t, "severities", severities), "--err-ignore", boxtest.WriteFile(t, "announced", announced),
+		"--severity-levels", boxtest.WriteFile(t, "severities", severities), "--err-ignore", boxtest.WriteFile(t, "announced", announced()),
 		old, today).CombinedOutput()
 	if err != nil {
 		t.Errorf("the HTTP API of the baseline is no longer whole: %v\n%s", err, out)

@@ -14,7 +14,7 @@ import (
 	"github.com/fengqiao/fengqiao/packaging/released/internal/boxtest"
 )
 
-// TestUpgradeInAStorm upgrades a township under a red warning. The county's box runs the baseline.
+// TestUpgradeInAStorm upgrades a township under a red warning.
 func TestUpgradeInAStorm(t *testing.T) {
 	eachRelease(t, func(t *testing.T, release released.Release) {
 		if release.Level >= 3 { // Official warnings came with level 3.
@@ -42,7 +42,7 @@ func weatherOffice(t *testing.T, town *boxtest.Box) func(id, kind, refers, headl
 }
 
 func upgradeInAStorm(t *testing.T, release released.Release) {
-	county, town := mixedCounty(t, release.Level, boxtest.Baseline(t), boxtest.Program(t, release.Commit))
+	town, _ := boxtest.Found(t, boxtest.Program(t, release.Commit), boxtest.TownCode)
 	warn := weatherOffice(t, town)
 	rain := warn("1", "Alert", "", "暴雨蓝色预警", "暂不需要转移")
 	warn("2", "Update", "1", "暴雨红色预警", "立即转移")
@@ -64,5 +64,4 @@ func upgradeInAStorm(t *testing.T, release released.Release) {
 		slices.ContainsFunc(after.Alarms, func(a api.Alarm) bool { return a.Level == 1 }) {
 		t.Errorf("after the cancellation: %+v, %+v", after.Warnings, after.Alarms)
 	}
-	boxtest.Agree(t, county, town)
 }

@@ -7,7 +7,6 @@ import (
 	"flag"
 	"fmt"
 	"os"
-	"strings"
 	"testing"
 
 	"github.com/fengqiao/fengqiao/packaging/released"
@@ -77,7 +76,7 @@ func TestEnumsOfAnswersAreOpen(t *testing.T) {
 		}
 	}
 	for value := range enumValues(readDocument(t, "testdata/openapi-"+released.Baseline+".json")) {
-		if _, listed := today[value]; !listed && !strings.HasPrefix(value, "/TicketTrial/") { // Its route is gone; see the changelog.
+		if _, listed := today[value]; !listed {
 			t.Errorf("%s of the baseline is gone", value)
 		}
 	}

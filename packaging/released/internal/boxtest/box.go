@@ -9,6 +9,7 @@ import (
 	"io"
 	"os"
 	"os/exec"
+	"path/filepath"
 	"regexp"
 	"strings"
 	"sync/atomic"
@@ -25,8 +26,9 @@ type Box struct {
 
 	t       testing.TB
 	program string
-	config  string // takes the storage key of a new box, instead of the real home directory
-	shift   string // the environment's entry for the clock; empty for that of this process
+	config  string        // takes the storage key of a new box and the installer's files, instead of the machine's directories
+	ahead   time.Duration // of the clock of this process
+	shift   string        // the environment's entry for the clock; empty for that of this process
 	cmd     *exec.Cmd
 	pid     atomic.Int32  // of cmd, for other goroutines
 	said    *bytes.Buffer // complaints; to be read when it has ended
@@ -41,7 +43,20 @@ func New(t testing.TB, program, dir string) *Box {
 func (b *Box) SetClock(now time.Time) {
 	b.t.Helper()
 	var err error
+	b.ahead = time.Until(now)
 	if b.shift, err = testclock.ShiftTo(now); err != nil {
+		b.t.Fatal(err)
+	}
+}
+
+// Now returns the time on the box's clock.
+func (b *Box) Now() time.Time { return time.Now().Add(b.ahead) }
+
+// Rebuild stops the box, and has its next start make the store again from journal and history.
+func (b *Box) Rebuild() {
+	b.t.Helper()
+	b.Stop()
+	if err := os.Remove(filepath.Join(b.Dir, "store.db")); err != nil {
 		b.t.Fatal(err)
 	}
 }
@@ -87,6 +102,9 @@ func (b *Box) Stop() {
 	}
 }
 
+// Log returns the warnings of the box's last run, which has ended.
+func (b *Box) Log() string { return b.said.String() }
+
 // Tool uses the program's command line on the box, which must work.
 func (b *Box) Tool(args ...string) string {
 	b.t.Helper()
@@ -114,6 +132,7 @@ func (b *Box) Change(program string) { b.program = program }
 // Command prepares a process of the box's program, with the box's clock.
 func (b *Box) Command(args ...string) *exec.Cmd {
 	cmd := exec.Command(b.program, args...)
+	cmd.Dir = b.config
 	cmd.Env = append(os.Environ(), "XDG_CONFIG_HOME="+b.config, "LC_ALL=C")
 	if b.shift != "" {
 		cmd.Env = append(cmd.Env, b.shift)

@@ -26,21 +26,12 @@ const divisions = `code,name,level,parent,lng,lat,abbr
 330681110290,示例山村,village,330681110,120.48,29.75,
 `
 
+// OlderCounty has a box start at the lowest rules level that its program offers: 1 up to 60224317, and the baseline's since.
+func OlderCounty(in *api.SetupInput) { in.OlderCounty = true }
+
 // Found sets a box up with any program. It has the account duty01, and in a township also grid01.
-// With olderCounty, which 1f844c2 does not know, the box starts at rules level 1.
-func Found(t *testing.T, program, organisation string, olderCounty bool) (*Box, api.Sheet) {
-	b := New(t, program, filepath.Join(t.TempDir(), organisation))
-	b.Tool("init")
-	b.Start()
-	b.Tool("import", "divisions", WriteFile(t, "divisions.csv", divisions))
-	code := regexp.MustCompile(`setup code: (\S+)`).FindStringSubmatch(b.Tool("setup-code"))[1]
-	in := api.SetupInput{Code: code, Organisation: organisation, TimeChecked: true, TimeSource: "own",
-		OlderCounty: olderCounty}
-	for _, role := range []string{"system_admin", "security_admin", "audit_admin"} {
-		in.Admins = append(in.Admins, api.SetupAdmin{Role: role, Username: role, Name: "示例管理员", Password: Password})
-	}
-	var sheet api.Sheet
-	Visit(t, b.URL).Do(http.MethodPost, "/setup", in, &sheet)
+func Found(t *testing.T, program, organisation string, choices ...func(*api.SetupInput)) (*Box, api.Sheet) {
+	b, sheet := SetUp(t, program, organisation, choices...)
 	if organisation == CountyCode {
 		Hire(t, b, "duty01", "县示例员", "county_officer", CountyCode)
 		return b, sheet
@@ -50,12 +41,37 @@ func Found(t *testing.T, program, organisation string, olderCounty bool) (*Box, 
 	return b, sheet
 }
 
+// SetUp starts a new box and fills in its wizard, with some choices changed.
+func SetUp(t *testing.T, program, organisation string, choices ...func(*api.SetupInput)) (*Box, api.Sheet) {
+	b := New(t, program, filepath.Join(t.TempDir(), organisation))
+	b.Tool("init")
+	b.Start()
+	b.Tool("import", "divisions", WriteFile(t, "divisions.csv", divisions))
+	code := regexp.MustCompile(`setup code: (\S+)`).FindStringSubmatch(b.Tool("setup-code"))[1]
+	in := api.SetupInput{Code: code, Organisation: organisation, TimeChecked: true, TimeSource: "own"}
+	for _, role := range []string{"system_admin", "security_admin", "audit_admin"} {
+		in.Admins = append(in.Admins, api.SetupAdmin{Role: role, Username: role, Name: "示例管理员", Password: Password})
+	}
+	for _, choose := range choices {
+		choose(&in)
+	}
+	var sheet api.Sheet
+	Visit(t, b.URL).Do(http.MethodPost, "/setup", in, &sheet)
+	return b, sheet
+}
+
 // Hire makes an account with one role and the usual password.
 func Hire(t *testing.T, b *Box, name, called, role, organisation string) {
+	t.Helper()
+	b.SignIn("security_admin").Hire(name, called, role, organisation)
+}
+
+// Hire is the same for an administrator who is signed in.
+func (p *Person) Hire(name, called, role, organisation string) {
 	var a api.Account
 	in := api.AccountInput{Username: name, Name: called, Grants: []api.GrantInput{{Role: role, Organisation: organisation}}}
-	b.SignIn("security_admin").Do(http.MethodPost, "/accounts", in, &a)
-	SignIn(t, b.URL, name, a.Initial).
+	p.Do(http.MethodPost, "/accounts", in, &a)
+	SignIn(p.t, p.url, name, a.Initial).
 		Do(http.MethodPost, "/session/password", api.PasswordChange{Old: a.Initial, New: Password}, nil)
 }
 

@@ -96,6 +96,12 @@ func (p *Person) Try(method, path string, in, out any) error {
 	return json.Unmarshal(text, out)
 }
 
+// Sees reports whether a GET request succeeds, and its answer has some words.
+func (p *Person) Sees(path, words string) bool {
+	var answer []byte
+	return p.Try(http.MethodGet, path, nil, &answer) == nil && strings.Contains(string(answer), words)
+}
+
 // Create makes a record.
 func (p *Person) Create(kind, step string, fields map[string]any) (r api.Record) {
 	p.t.Helper()
@@ -110,7 +116,7 @@ func (p *Person) Step(r api.Record, step string, fields, inputs map[string]any, 
 	p.Do(http.MethodPost, "/records/"+r.ID+"/steps/"+step, api.StepInput{Seen: r.Version, Fields: fields, Inputs: inputs, Note: note}, nil)
 }
 
-// Fetch sends a request without a session, and returns the body of a 200 answer.
+// Fetch sends a request without a session, and returns the body of a successful answer.
 func Fetch(t *testing.T, method, url, body string, headers map[string]string) string {
 	t.Helper()
 	request, err := http.NewRequestWithContext(t.Context(), method, url, strings.NewReader(body))
@@ -126,7 +132,7 @@ func Fetch(t *testing.T, method, url, body string, headers map[string]string) st
 	}
 	defer response.Body.Close()
 	text, err := io.ReadAll(response.Body)
-	if err != nil || response.StatusCode != http.StatusOK {
+	if err != nil || response.StatusCode >= 300 {
 		t.Fatalf("%s %s: %s %v: %s", method, url, response.Status, err, text)
 	}
 	return string(text)

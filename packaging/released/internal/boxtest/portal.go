@@ -7,8 +7,11 @@ import (
 	"net/http"
 	"os/exec"
 	"regexp"
+	"strings"
 	"syscall"
 	"testing"
+
+	"github.com/fengqiao/fengqiao/node/api"
 )
 
 // Portal is a public portal that runs in a process of its own.
@@ -18,11 +21,11 @@ type Portal struct {
 	Close func()
 }
 
-// StartPortal serves a directory until Close or the end of the test.
-func StartPortal(t *testing.T, program, dir string) Portal {
+// StartPortal serves a directory until Close or the end of the test. Boxes reach it at the given address.
+func StartPortal(t *testing.T, program, dir, boxes string) Portal {
 	t.Helper()
 	pages := FreeAddress(t)
-	p := Portal{Box: New(t, program, dir), Boxes: FreeAddress(t)}
+	p := Portal{Box: New(t, program, dir), Boxes: boxes}
 	p.URL = "http://" + pages
 	cmd := exec.Command(program, "window", "--data", dir, "--listen", pages, "--boxes", p.Boxes)
 	cmd.Stderr = t.Output()
@@ -43,6 +46,35 @@ func StartPortal(t *testing.T, program, dir string) Portal {
 		return err == nil && response.Body.Close() == nil
 	})
 	return p
+}
+
+// Pair connects a township's box to the portal, or tells it the portal's new address.
+func (p Portal) Pair(t *testing.T, url string) {
+	t.Helper()
+	invitation, _, _ := strings.Cut(p.Tool("window", "invite", TownCode, "--boxes", p.Boxes, "--public", "http://portal.invalid"), "\n")
+	SignIn(t, url, "system_admin", Password).Do(http.MethodPut, "/window", map[string]any{"invitation": invitation}, nil)
+}
+
+var taskLink = regexp.MustCompile(`/task#([\w.-]+)`)
+
+// TaskLink returns the token of the link in the message for a unit, or "" if it has none.
+func TaskLink(duty *Person, id string) string {
+	var r api.Record
+	duty.Do(http.MethodGet, "/records/"+id, nil, &r)
+	if match := taskLink.FindStringSubmatch(r.UnitTask.Message); match != nil {
+		return match[1]
+	}
+	return ""
+}
+
+// AnswerTask opens the link of the samples' task, and presses a button.
+func (p Portal) AnswerTask(t *testing.T, link, reply, text string) {
+	t.Helper()
+	page := p.Submit(t, "/task", map[string]string{"link": link})
+	if !strings.Contains(page, TaskTitle) {
+		t.Fatalf("the link opens this page: %s", page)
+	}
+	p.Submit(t, "/task", map[string]string{"link": link, "round": HiddenFields(page)["round"], "name": "示例联系人", "reply": reply, "text": text})
 }
 
 // Submit posts a form.

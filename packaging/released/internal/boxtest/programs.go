@@ -16,7 +16,7 @@ import (
 )
 
 // Begin is the time at which every run of these tests begins: a working day's morning after the newest sample was made.
-var Begin = time.Date(2027, time.January, 6, 10, 0, 0, 0, time.FixedZone("Beijing", 8*60*60))
+var Begin = time.Date(2027, time.January, 12, 10, 0, 0, 0, time.FixedZone("Beijing", 8*60*60))
 
 // overlayVariable tells the process that runs the tests where the clock's overlay is. Today's binary is built beside it.
 const overlayVariable = "FENGQIAO_RELEASED_OVERLAY"
@@ -57,10 +57,14 @@ func runAt(begin time.Time) (err error) {
 	return cmd.Run()
 }
 
+// installerDir takes the place of /opt/fengqiao in today's binary. It is relative, so each box has its own.
+const installerDir = "installer"
+
 // compile runs a go command on a package with the overlay, and returns the path of the binary.
 func compile(overlay, name, pkg string, command ...string) (string, error) {
 	built := filepath.Join(filepath.Dir(overlay), name)
-	cmd := exec.Command("go", append(command, "-trimpath", "-ldflags", "-s -w", "-overlay", overlay, "-o", built, pkg)...)
+	const flags = "-s -w -X main.programsDir=" + installerDir
+	cmd := exec.Command("go", append(command, "-trimpath", "-ldflags", flags, "-overlay", overlay, "-o", built, pkg)...)
 	cmd.Env = append(os.Environ(), "CGO_ENABLED=0")
 	if out, err := cmd.CombinedOutput(); err != nil {
 		return "", fmt.Errorf("%s cannot be built: %w\n%s", name, err, out)

@@ -10,6 +10,7 @@ import (
 	"net/http"
 	"os"
 	"path/filepath"
+	"slices"
 	"testing"
 	"time"
 
@@ -22,20 +23,24 @@ import (
 // Sample is an archive with boxes as a release left them on the disk, and with what their people saw and exported.
 // Each has the boxes county, town and replaced. TestMakeSamples made it.
 type Sample struct {
-	Name  string
-	Level uint16 // of the rules in force
-	Lone  bool   // it also has a standalone box, called lone
+	Name    string
+	Release released.Release // that made it
+	Level   uint16           // of the rules in force
+	Lone    bool             // it also has a standalone box, called lone
 }
-
-// BaselineAtLevel3 is the name of the baseline's second sample: a county that has not raised its level.
-const BaselineAtLevel3 = released.Baseline + "-level3"
 
 // Samples returns every sample. The first of each release has the name of its commit.
 func Samples() (all []Sample) {
 	for _, release := range released.Releases() {
-		all = append(all, Sample{Name: release.Commit, Level: release.Level, Lone: true})
+		all = append(all, Sample{Name: release.Commit, Release: release, Level: release.Level, Lone: true})
+		switch release.Commit {
+		case "c2a23a44":
+			all = append(all, Sample{Name: "c2a23a44-level3", Release: release, Level: 3})
+		case "60224317":
+			all = append(all, Sample{Name: "60224317-level4", Release: release, Level: 4, Lone: true})
+		}
 	}
-	return append(all, Sample{Name: BaselineAtLevel3, Level: 3})
+	return all
 }
 
 // Boxes names the boxes of the sample.
@@ -120,6 +125,9 @@ type Seen struct {
 	Notes  []string
 }
 
+// isRestating is true of the step by which the box brings an open matter under a newer version of its kind, as after a raise.
+func isRestating(step string) bool { return step == "restate" }
+
 // Answers returns what a box of a sample answered when it was made. Samples before c2a23a44 have none.
 func Answers(t *testing.T, sample string) (answers []Answer) {
 	t.Helper()
@@ -139,6 +147,10 @@ func Stored(t *testing.T, sample string) (matters map[string]Seen) {
 	text, err := os.ReadFile(sample + ".json")
 	if err = errors.Join(err, json.Unmarshal(text, &matters)); err != nil {
 		t.Fatal(err)
+	}
+	for id, s := range matters {
+		s.Steps = slices.DeleteFunc(s.Steps, isRestating)
+		matters[id] = s
 	}
 	return matters
 }
@@ -184,6 +196,7 @@ func Shown(t *testing.T, url string) map[string]Seen {
 					s.Notes = append(s.Notes, fmt.Sprint(e.Note.V))
 				}
 			}
+			s.Steps = slices.DeleteFunc(s.Steps, isRestating)
 			out[row.ID] = s
 		}
 	}
