@@ -70,7 +70,12 @@ func (b *box) runInstaller(ctx context.Context) error {
 		}
 		<-tick
 	}
-	line := b.program("upgrade", "run", "--data", b.dir)
+	return b.serveInstaller(ctx, "run")
+}
+
+// serveInstaller runs one of the installer's commands, and carries out what that asks of systemd.
+func (b *box) serveInstaller(ctx context.Context, command string) error {
+	line, tick := b.program("upgrade", command, "--data", b.dir), time.Tick(50*time.Millisecond)
 	cmd := exec.CommandContext(ctx, line[0], line[1:]...)
 	cmd.SysProcAttr = &syscall.SysProcAttr{Pdeathsig: syscall.SIGKILL}
 	ended := make(chan error, 1)
@@ -98,7 +103,7 @@ func (b *box) obey(order string) error {
 	switch order {
 	case "restart fengqiao.service":
 		return errors.Join(b.stop(), b.start())
-	case "try-restart --no-block fengqiao-window.service": // No public portal runs here.
+	case "try-restart --no-block fengqiao-window.service", "reset-failed fengqiao.service": // There is no portal, and no failure.
 		return nil
 	}
 	return fmt.Errorf("%s: an upgrade that goes well does not run systemctl %s", b.organisation, order)

@@ -105,9 +105,6 @@ func (w *world) openEveryKind(b *box) (all []*openMatter, failed error) {
 			all, failed = append(all, m), errors.Join(failed, err)
 		}
 	}
-	if steps == 0 {
-		return nil, errors.New("the catalogue has no step that the release lacks")
-	}
 	w.figures["kinds"], w.figures["new_steps"] = float64(kinds), float64(steps)
 	return all, failed
 }
@@ -247,9 +244,6 @@ func (m *openMatter) inputs(step *domain.Step, a api.Action) map[string]any {
 		if f.Required {
 			out[f.Key] = m.value(f)
 		}
-	}
-	if step.Holder == domain.HolderTo { // The pages of 35a668dc do not declare these inputs.
-		out["to"] = m.town.organisation + stationSuffix
 	}
 	if at := slices.IndexFunc(m.kind.Clocks, func(c domain.Clock) bool { return c.Extensions > 0 }); step.Effect == domain.AskExtension {
 		out["clock"], out["limit"] = m.kind.Clocks[at].ID, "3wd"

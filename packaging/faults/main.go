@@ -90,12 +90,17 @@ func run(ctx context.Context, o options) error {
 	if !ok {
 		return fmt.Errorf("there is no profile %q", o.profile)
 	}
-	if o.level < 1 || o.level > envelope.Level {
-		return fmt.Errorf("there is no rules level %d", o.level)
-	}
 	chosen, err := choose(o.only, o.half)
 	if err != nil {
 		return err
+	}
+	if o.level < 1 || o.level > envelope.Level {
+		return fmt.Errorf("there is no rules level %d", o.level)
+	}
+	for _, s := range chosen {
+		if o.level < envelope.BaselineLevel && !s.released {
+			return fmt.Errorf("%s cannot begin below rules level %d; only from-release can", s.name, envelope.BaselineLevel)
+		}
 	}
 	if o.binary, err = filepath.Abs(o.binary); err != nil {
 		return err
@@ -117,7 +122,7 @@ func run(ctx context.Context, o options) error {
 	for _, s := range chosen {
 		o := o
 		if s.released {
-			o.level = uint(lastRelease().Level)
+			o.level = min(o.level, envelope.BaselineLevel)
 		}
 		shard := Shard{Scenario: s.name, Profile: o.profile, Level: o.level, Seed: o.seed, Commit: strings.TrimSpace(string(commit))}
 		if book.passed(shard) {

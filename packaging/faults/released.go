@@ -12,6 +12,7 @@ import (
 	"path/filepath"
 	"regexp"
 	"slices"
+	"strings"
 	"sync"
 	"time"
 
@@ -21,14 +22,8 @@ import (
 	"github.com/fengqiao/fengqiao/packaging/released"
 )
 
-// lastRelease is the newest one in the field.
-func lastRelease() released.Release {
-	all := released.Releases()
-	return all[len(all)-1]
-}
-
-// fromRelease upgrades a county of the last release through the routes of the county's page while people work, and raises its
-// rules level. The matters that were open before then take the steps that are new.
+// fromRelease upgrades a county of the last release through the routes of the county's page while people work. A township goes back
+// and upgrades again, and the rules level is raised. The matters that were open before then take the steps that are new.
 func fromRelease(w *world, _ profile) error {
 	var matters []*openMatter
 	for _, b := range w.towns() {
@@ -39,15 +34,29 @@ func fromRelease(w *world, _ profile) error {
 		matters = append(matters, opened...)
 	}
 	start, admin := time.Now(), &desk{box: w.county(), ws: w.writers, person: domain.RoleSystemAdmin, patience: 2 * time.Minute}
-	if err := w.rollOut(admin); err != nil {
+	file, err := w.publish()
+	if err == nil {
+		err = w.rollOut(admin, file)
+	}
+	if err != nil {
 		return err
 	}
 	w.figures["upgraded_s"] = time.Since(start).Seconds()
-	err := w.until("the county's page does not offer the newest rules", func() (bool, error) {
+	err = w.until("the county's page does not offer the newest rules", func() (bool, error) {
 		var page api.County
 		err := admin.get("/county", &page)
-		return page.Level == w.level && page.NextLevel == envelope.Level, err
+		return page.Level == envelope.BaselineLevel && page.NextLevel == envelope.Level, err
 	})
+	if err == nil {
+		err = w.goBackAndForth(w.towns()[0], file)
+	}
+	if err == nil {
+		err = w.until("the county does not hear of the second upgrade", func() (bool, error) {
+			var page api.County
+			err := admin.get("/county", &page)
+			return page.NextLevel == envelope.Level, err
+		})
+	}
 	if err == nil {
 		err = admin.put("/county/level", api.LevelRaise{Level: envelope.Level}, nil)
 	}
@@ -62,7 +71,7 @@ func fromRelease(w *world, _ profile) error {
 
 // openReleased installs the last release on a box, and sets the box up through that program alone.
 func (w *world) openReleased(b *box) error {
-	program, err := released.Build(lastRelease().Commit)
+	program, err := released.Build(released.Baseline)
 	if err == nil {
 		err = b.install(program)
 	}
@@ -86,7 +95,7 @@ func (w *world) openReleased(b *box) error {
 		return errors.Join(err, fmt.Errorf("%s prints no setup code", b.organisation))
 	}
 	setup := setupOf(b.organisation, string(code[1]))
-	setup.Joining = b != w.county()
+	setup.Joining, setup.OlderCounty = b != w.county(), w.level < envelope.BaselineLevel
 	if err := (&desk{box: b, http: &http.Client{Timeout: time.Minute}}).send("/setup", rand.Text(), setup, nil); err != nil {
 		return err
 	}
@@ -135,16 +144,16 @@ func (w *world) publish() (file []byte, err error) {
 }
 
 // rollOut uploads the file, and has one township install it before the other boxes. People work from then on.
-func (w *world) rollOut(admin *desk) error {
+func (w *world) rollOut(admin *desk, file []byte) error {
 	var page api.Upgrade
-	file, err := w.publish()
+	baseline, err := released.Version(released.Baseline)
 	if err == nil {
 		err = admin.put("/upgrade/file", file, &page)
 	}
 	if err != nil {
 		return err
 	}
-	if page.Running != lastRelease().Commit || len(page.Boxes) != len(w.boxes) {
+	if page.Running != baseline || len(page.Boxes) != len(w.boxes) {
 		return fmt.Errorf("before the upgrade the county's page says %+v", page)
 	}
 	w.writers.setPace(10 * pace) // The installers watch their boxes for minutes.
@@ -166,6 +175,35 @@ func (w *world) rollOut(admin *desk) error {
 	}
 	installers.Wait()
 	return errors.Join(err, errors.Join(failed...))
+}
+
+// goBackAndForth has the last release's installer take a box's upgrade back, and after a while install it again.
+func (w *world) goBackAndForth(b *box, file []byte) error {
+	ctx, cancel := context.WithTimeout(w.ctx, 10*time.Minute)
+	defer cancel()
+	admin := &desk{box: b, ws: w.writers, person: domain.RoleSystemAdmin, patience: 2 * time.Minute}
+	err := w.until("the township does not come to the last release's level", func() (bool, error) {
+		s, err := b.status()
+		return s.Level == envelope.BaselineLevel, err
+	})
+	if err = errors.Join(err, w.sleep(3*time.Second)); err != nil { // The box has told its installer by then.
+		return err
+	}
+	var page api.Upgrade
+	if err := errors.Join(b.serveInstaller(ctx, "back"), w.sleep(10*time.Second), admin.put("/upgrade/file", file, &page)); err != nil {
+		return err
+	}
+	if !strings.HasSuffix(page.Running, released.Baseline) {
+		return fmt.Errorf("after going back the township's page says %+v", page)
+	}
+	version := page.Staged
+	if err := admin.post("/upgrade", nil, nil); err != nil {
+		return err
+	}
+	if err = errors.Join(b.runInstaller(ctx), admin.get("/upgrade", &page)); err == nil && page.Running != version {
+		err = fmt.Errorf("after the second upgrade the township's page says %+v", page)
+	}
+	return err
 }
 
 // awaitUpgrade watches the county's page until every box runs the version. The page is away while its own box starts.

@@ -243,10 +243,8 @@ func (w *world) federate(towns []*box) error {
 	if _, err := w.converge(time.Minute + time.Duration(len(towns))*10*time.Second); err != nil {
 		return err
 	}
-	if w.level < envelope.Level {
-		if err := w.raise(w.level); err != nil {
-			return err
-		}
+	if err := w.raise(w.level); err != nil { // The last release begins an older county at the first level.
+		return err
 	}
 	s, err := w.county().status()
 	if err == nil && s.Level != w.level {
