@@ -20,6 +20,8 @@ import (
 	"github.com/fengqiao/fengqiao/backup"
 	"github.com/fengqiao/fengqiao/node"
 	"github.com/fengqiao/fengqiao/node/api"
+	"github.com/fengqiao/fengqiao/node/domain"
+	"github.com/fengqiao/fengqiao/node/internal/core/matter"
 	"github.com/fengqiao/fengqiao/node/internal/core/route"
 	"github.com/fengqiao/fengqiao/node/internal/system/upkeep"
 	"github.com/fengqiao/fengqiao/node/internal/testkit/fixture"
@@ -293,5 +295,25 @@ func TestRestoreOverABoxThatWasNeverSetUp(t *testing.T) {
 	defer b.stop(t)
 	if _, err := os.Stat(own); err != nil || b.knows(matter) != nil {
 		t.Errorf("somebody's file: %v; the matter: %v", err, b.knows(matter))
+	}
+}
+
+func TestABackupHasTheTextsOfCustomEntries(t *testing.T) {
+	t.Parallel()
+	old := newCountyBox(t, townA)
+	r := old.report(t, "路灯坏了")
+	visit := matter.EntryType{Name: "test.visit", Fields: []domain.Field{{Key: "said", Type: domain.TypeText}}}
+	d, err := old.Box.Matters.DraftEntry(old.duty, r.ID, matter.EntryValues{Type: visit, Values: map[string]any{"said": "闸门锈死"}})
+	fixture.Must(t, err)
+	_, err = old.Box.Matters.SubmitOne(t.Context(), d)
+	fixture.Must(t, err)
+	archive, key := archiveOf(t, old)
+	old.stop(t)
+
+	b := comeBack(t, node.Restore, old, archive, key)
+	page, err := b.Box.View(b.duty, r.ID)
+	fixture.Must(t, err)
+	if !slices.ContainsFunc(page.Timeline, func(e api.TimelineEntry) bool { return e.Inputs["custom/said"].V == "闸门锈死" }) {
+		t.Errorf("the restored history is %+v", page.Timeline)
 	}
 }

@@ -35,7 +35,7 @@ func MentionsOf(box Box, p *policy.Policy, def *domain.Definition, r *domain.Rec
 	}
 	for _, e := range r.Appended { // The box enters what the reporter adds as its own notes.
 		for _, field := range e.Written() {
-			if e.Actor.Role == domain.RoleBox && field.Path == domain.InNote && field.Part == seal.Full {
+			if e.Actor.Role == domain.RoleBox && (field.Path == domain.InNote || e.Effect == domain.CustomEntry) && field.Part == seal.Full {
 				text, err := opened(box, r, field)
 				if err != nil {
 					return nil, err

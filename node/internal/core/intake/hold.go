@@ -156,13 +156,15 @@ func (in Intake) textOf(def *domain.Definition, r *domain.Record) (string, error
 }
 
 // notesOf returns the notes that the box added to a matter, with or without those about the reporter and the withdrawn ones.
+// The texts of its custom entries count among those.
 func (in Intake) notesOf(r *domain.Record, private bool) (notes []string, err error) {
 	for _, e := range r.Appended {
-		if e.Actor.Role != domain.RoleBox || e.Effect != domain.Note || !private && (records.MarkOf(e) != "" || e.Withdrawn) {
+		custom := private && e.Effect == domain.CustomEntry
+		if e.Actor.Role != domain.RoleBox || e.Effect != domain.Note && !custom || !private && (records.MarkOf(e) != "" || e.Withdrawn) {
 			continue
 		}
 		for _, f := range e.Written() {
-			if f.Path != domain.InNote || f.Part != seal.Full {
+			if f.Path != domain.InNote && !custom || f.Part != seal.Full {
 				continue
 			}
 			note, err := in.matters.Ledger.Open(r, f)

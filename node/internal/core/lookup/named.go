@@ -115,6 +115,8 @@ func (b *Lookup) reportedTexts(def *domain.Definition, r *domain.Record) (texts 
 	for i := range r.Appended {
 		if note := records.FullValue(r.Appended[i].Sealed, domain.InNote); note != nil && IsReportedNote(&r.Appended[i]) {
 			fields = append(fields, *note)
+		} else if e := &r.Appended[i]; e.Effect == domain.CustomEntry && e.Actor.Role == domain.RoleBox {
+			fields = append(fields, e.Sealed...)
 		}
 	}
 	for _, f := range fields {

@@ -62,7 +62,7 @@ func (b *Matters) authoriseStep(q Request) (*Draft, error) {
 		return nil, err
 	}
 	def, ref, step, ok := p.StepOn(def, r, q.Step)
-	if !ok || step.Effect == domain.Create {
+	if !ok || step.Effect == domain.Create || step.Effect == domain.CustomEntry {
 		return nil, errs.ErrNotFound
 	}
 	d := &Draft{Caller: q.Caller, Def: def, Ref: ref, Step: step, Record: q.Record, before: r, input: &q.Input}

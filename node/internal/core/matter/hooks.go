@@ -16,6 +16,7 @@ import (
 type Hooks struct {
 	Alarms       map[string]AlarmRule                                               // by reason
 	Codes        map[string]func(def *domain.Definition, code string) (bool, error) // by code table
+	Entries      map[string]EntryType                                               // by name
 	Steps        []StepHook
 	Due          []func(ctx context.Context, tenant string, now int64) error
 	Arrived      []func(context.Context) error

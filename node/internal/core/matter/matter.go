@@ -64,6 +64,7 @@ func (b *Matters) prepare() {
 	b.StepHooks.Steps = []StepHook{{Take: b.planErasureStop}, {Take: b.planCorrection}, {Take: b.planSecondConsent}, {Take: b.planWithdrawal}}
 	b.StepHooks.Alarms = b.coreAlarmRules()
 	b.StepHooks.Codes = map[string]func(*domain.Definition, string) (bool, error){}
+	b.StepHooks.Entries = map[string]EntryType{}
 	b.arrived, b.unhandled = make(chan struct{}, 1), make(chan struct{}, 1)
 	b.Ledger.Added.Loads = append(b.Ledger.Added.Loads, b.noteStart)
 	b.Ledger.Added.Lists = append(b.Ledger.Added.Lists, originIndex)

@@ -78,7 +78,7 @@ func MessageKey(c policy.Caller) string {
 // typedTexts returns each text of the drafts that a person typed, once. A planned write may also carry texts over from other
 // records, so there only the words of the request count.
 func typedTexts(w *write, drafts []*Draft) (texts []SentText) {
-	if w.Caller.User.IsZero() && drafts[0].Relay == 0 {
+	if w.Caller.User.IsZero() && drafts[0].Relay == 0 && !slices.ContainsFunc(drafts, hasOthersWords) {
 		return nil
 	}
 	seen := map[string]bool{"": true}

@@ -85,7 +85,15 @@ func (to Recoder) grant(text string) string {
 	return text
 }
 
+// IsUnitKey reports whether the key of a custom entry holds organisations. A box must recode those even if it does not know the entry.
+func IsUnitKey(key string) bool {
+	return strings.HasSuffix(key, "unit") || strings.HasSuffix(key, "units")
+}
+
 func namesUnits(def *domain.Definition, step *domain.Step, path string) bool {
+	if key, isCustom := domain.CustomKey(path); isCustom {
+		return IsUnitKey(key)
+	}
 	if path == domain.InTargets || def.ID == KindOrganisation && (path == "code" || path == "parent" || path == "predecessor") {
 		return true
 	}

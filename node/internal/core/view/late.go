@@ -191,6 +191,9 @@ func (v *Viewer) words(f lookup.Found, u ledger.Unapplied) (string, error) {
 // EnteringStep is the step by which the viewer may enter words into a matter:
 // files, copies and links as what they are, all else as a note.
 func (v *Viewer) EnteringStep(f lookup.Found, u ledger.Unapplied) (string, bool) {
+	if u.Step == domain.StepCustomEntry { // A note would have other readers than the entry's texts.
+		return "", false
+	}
 	if step, ok := f.Def.Step(u.Step); ok && slices.Contains([]domain.Effect{domain.Attach, domain.CopyTo, domain.LinkTo}, step.Effect) &&
 		domain.StepFits(f.Def, step, f.Record) && policy.MayTake(v.Policy, v.Caller, f.Def, step, f.Record) {
 		return u.Step, true

@@ -29,7 +29,11 @@ func (v *Viewer) Open(r *domain.Record, f envelope.SealedField) (string, error) 
 	if !known {
 		return "", errs.ErrUnknownKind
 	}
-	if text, err = v.withoutReporter(def, r, f, text); err != nil || text == "" {
+	readable := v.withoutReporter
+	if _, isCustom := domain.CustomKey(f.Path); isCustom {
+		readable = v.customText
+	}
+	if text, err = readable(def, r, f, text); err != nil || text == "" {
 		return "", err
 	}
 	return v.withoutExcerpts(def, r, f, text)

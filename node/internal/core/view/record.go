@@ -555,7 +555,7 @@ func (v *Viewer) Entry(f lookup.Found, e domain.Entry) (api.TimelineEntry, error
 		t.For = v.Policy.Name(unit)
 	}
 	step, _ := f.Def.Step(e.Step)
-	t.Title = v.StepTitle(f.Def, e.Step)
+	t.Title = v.EntryTitle(f.Def, &e)
 	card := v.cardTitle(f.Def, records.Text(e.Inputs["colour"]), records.Text(e.Inputs["clock"]))
 	switch e.Effect {
 	case domain.IssueCard:
@@ -620,7 +620,12 @@ func (v *Viewer) Entry(f lookup.Found, e domain.Entry) (api.TimelineEntry, error
 		t.Withdrawn, t.Note = true, &api.Value{V: v.Say("（已撤回）", "(withdrawn)")}
 		return t, nil
 	}
-	t.Inputs = v.Inputs(f.Def, step, e)
+	var err error
+	if e.Effect != domain.CustomEntry {
+		t.Inputs = v.Inputs(f.Def, step, e)
+	} else if t.Inputs, err = v.customValues(f, e); err != nil {
+		return t, err
+	}
 	note, remark := records.FullValue(e.Sealed, domain.InNote), (*envelope.SealedField)(nil)
 	authors := []envelope.RecordID{e.Actor.User}
 	if adopted && note != nil { // A note of the adopter's is stored in place of the author's, which stays with the late step.
@@ -632,7 +637,6 @@ func (v *Viewer) Entry(f lookup.Found, e domain.Entry) (api.TimelineEntry, error
 	} else if f.Sight < domain.SightTeam && repeatsUnapplied(f.Record, e) {
 		authors = nil
 	}
-	var err error
 	if t.Note, err = v.noteValue(f, e, note, authors...); err != nil {
 		return t, err
 	}

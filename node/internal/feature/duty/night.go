@@ -82,7 +82,7 @@ func (v *viewer) timeline(ctx context.Context, index string, kinds []string, fro
 }
 
 // untold are effects that tell nobody what happened.
-var untold = []domain.Effect{domain.Restate, domain.Renumber, domain.Attach, domain.LinkTo}
+var untold = []domain.Effect{domain.Restate, domain.Renumber, domain.Attach, domain.LinkTo, domain.CustomEntry}
 
 func (v *viewer) moments(f lookup.Found, from, to int64) ([]api.Moment, error) {
 	var out []api.Moment

@@ -541,7 +541,7 @@ func (p *filler) seal(b *catalog.PaperBlock) []printing.Block {
 }
 
 func (p *filler) timeline() []api.TimelineEntry {
-	entries, err := p.v.view.Timeline(p.f, records.AllEntries(p.f.Record))
+	entries, err := p.v.view.Timeline(p.f, slices.DeleteFunc(records.AllEntries(p.f.Record), p.v.view.IsUnknownEntry))
 	p.keep(err)
 	for _, e := range entries {
 		if e.Note != nil && !e.Note.Hidden && e.Note.V == "" { // One remark without its key does not hold up the whole history.

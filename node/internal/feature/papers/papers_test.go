@@ -318,3 +318,19 @@ func TestDrafts(t *testing.T) {
 		t.Error("the sheet of a closed event is a draft")
 	}
 }
+
+func TestAPaperLeavesOutAnUnknownEntry(t *testing.T) {
+	t.Parallel()
+	b := apptest.New(t)
+	r := b.NewEvent("duty", "路灯坏了")
+	_, err := b.DeclareVisits().Write(t.Context(), b.People["duty"], r.ID, apptest.Visit{Said: "闸门锈死"})
+	fixture.Must(t, err)
+	if !strings.Contains(printed(b, "duty", r, "event_sheet"), "走访") {
+		t.Error("the paper lacks an entry that this release knows")
+	}
+	b.Stop()
+	b.Start()
+	if paper := printed(b, "duty", r, "event_sheet"); strings.Contains(paper, "test.visit") || strings.Contains(paper, "闸门锈死") {
+		t.Error("the paper has an entry that this release does not know")
+	}
+}

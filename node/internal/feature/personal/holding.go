@@ -1,6 +1,7 @@
 package personal
 
 import (
+	"cmp"
 	"slices"
 
 	"github.com/fengqiao/fengqiao/cluster/envelope"
@@ -41,6 +42,11 @@ func (v value) mask() domain.Mask {
 	return v.field.Mask
 }
 
+func (v value) isCustom() bool {
+	_, is := domain.CustomKey(v.path)
+	return is
+}
+
 // listsPeople reports whether the text has a person or a household on each line. Even a party of the record gets only their own.
 func (v value) listsPeople() bool {
 	return slices.Contains([]string{"households", "others", "attendees"}, v.path)
@@ -48,7 +54,7 @@ func (v value) listsPeople() bool {
 
 // party keeps the values that a correction replaced apart, since they may have been somebody else's.
 func (v value) party() string {
-	if v.former {
+	if v.former || v.isCustom() { // Each custom entry may describe another person.
 		return domain.OpText(v.entry.Op) + partyOf(v.path)
 	}
 	return partyOf(v.path)
@@ -84,7 +90,7 @@ func (q *request) decrypt(h *holding) error {
 	read := func(sealed []envelope.SealedField, like value, fieldAt func(string) *domain.Field) error {
 		for _, s := range sealed {
 			like.path, like.field = s.Path, fieldAt(s.Path)
-			if s.Part != seal.Full || like.field == nil && s.Path != domain.InNote ||
+			if s.Part != seal.Full || like.field == nil && s.Path != domain.InNote && !like.isCustom() ||
 				like.field != nil && like.field.Sensitivity == domain.SenseSecret {
 				continue
 			}
@@ -114,7 +120,10 @@ func (q *request) decrypt(h *holding) error {
 			continue
 		}
 		step, _ := h.Def.Step(e.Step)
-		if err := read(e.Sealed, value{entry: &e}, func(path string) *domain.Field { return records.InputField(step, path[1:]) }); err != nil {
+		input := func(path string) *domain.Field {
+			return cmp.Or(q.view.CustomField(&e, path), records.InputField(step, path[1:]))
+		}
+		if err := read(e.Sealed, value{entry: &e}, input); err != nil {
 			return err
 		}
 		if err := read(e.WasSealed, value{entry: &e, former: true}, field); err != nil {

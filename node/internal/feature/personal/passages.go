@@ -42,6 +42,7 @@ func (q *request) passages(h *holding) (out []DataPassage) {
 	for _, v := range q.inOrder(h) {
 		label, t := q.label(h, v), h.parties[v.party()]
 		switch mentions := q.person.isIn(v.text); {
+		case v.isCustom() && v.field == nil: // This release cannot tell whose words those are, so they only help to find the record.
 		case !mentions && !h.isOwn(), !mentions && v.mask() != domain.MaskName && h.isOfOther(v.path),
 			!mentions && v.mask() == "" && v.former && h.wasOfOther(v):
 		case v.mask() != "" && t.isOwn(), v.field != nil && v.field.Type == domain.TypePoint:
@@ -132,7 +133,7 @@ func (q *request) label(h *holding, v value) string {
 	case v.former:
 		return q.fieldTitle(h.Def, v.path, v.field) + "（" + day(v.entry.At) + " 更改前）"
 	case v.entry != nil:
-		return day(v.entry.At) + " " + q.view.StepTitle(h.Def, v.entry.Step)
+		return day(v.entry.At) + " " + q.view.EntryTitle(h.Def, v.entry)
 	}
 	return q.fieldTitle(h.Def, v.path, v.field)
 }

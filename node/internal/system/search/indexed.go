@@ -246,7 +246,9 @@ func (v *viewer) notes(def *domain.Definition, r *domain.Record) (out []view.Pas
 	title := v.Say("办理意见", "Note")
 	for _, e := range records.AllEntries(r) {
 		for _, s := range e.Sealed {
-			if s.Part != seal.Full || s.Path != domain.InNote || v.HidesDraft(def, r, e) || v.PointsAtHidden(&e) {
+			custom := v.CustomField(&e, s.Path)
+			isCaseText := s.Path == domain.InNote || custom != nil && custom.Sensitivity != domain.SenseIdentity && custom.Mask == ""
+			if s.Part != seal.Full || !isCaseText || v.HidesDraft(def, r, e) || v.PointsAtHidden(&e) {
 				continue
 			}
 			text, err := v.Open(r, s)

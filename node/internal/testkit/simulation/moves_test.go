@@ -64,6 +64,7 @@ var buttons = []button{
 	}},
 	{"write", handles, func(f *form) bool { return f.post("/messages", object{"note": f.text("note")}) }},
 	{domain.StepWithdrawEntry, mayWithdraw, (*form).withdrawEntry},
+	{"visit", mayVisit, (*form).visit},
 	{"announce", atDesk, func(f *form) bool { return f.post("/public", object{"title": "情况通报", "text": "正在处理"}) }},
 	{"call_again", atDesk, (*form).callAgain},
 	{"call_out", atDesk, func(f *form) bool {

@@ -19,6 +19,7 @@ import (
 	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/node/api"
 	"github.com/fengqiao/fengqiao/node/domain"
+	"github.com/fengqiao/fengqiao/node/internal/app"
 	"github.com/fengqiao/fengqiao/node/internal/core/custody"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
 	"github.com/fengqiao/fengqiao/node/internal/host/httpapi"
@@ -82,6 +83,7 @@ type box struct {
 	handler    http.Handler
 	index      *search.Index
 	raiser     *raising.Raiser // Only TestLevelRises runs its job.
+	visits     app.EntryType[apptest.Visit]
 	cut        bool
 	hotline    *person // the 12345 system, once it is connected
 }
@@ -173,6 +175,9 @@ func (w *world) connect(opened *apptest.Box, name string) *box {
 	b.raiser = raising.New(b.Ledger, b)
 	b.System.Upkeep.ConnectLevelPlan(b.raiser.LevelPlan)
 	b.Ledger.ConnectLog(b)
+	if name != olderBox {
+		b.visits = b.DeclareVisits()
+	}
 	w.boxes = append(w.boxes, b)
 	return b
 }
