@@ -8,7 +8,7 @@ import { matches, type Choice } from './choices'
 import { useReference } from './stores/reference'
 import { useSession } from './stores/session'
 import { isRead, read, written } from './typed'
-import type { Organisation } from './types'
+import type { Organisation, Value } from './types'
 
 export interface FieldProps extends GroupProps {
   /** A short remark beside the label, such as where a value came from. */
@@ -40,6 +40,13 @@ export function ownFirst(choices: Choice[], organisations: Organisation[], home:
   return choices.map((choice) => ({ choice, rank: rank(choice) })).sort((a, b) => a.rank - b.rank).map((x) => x.choice)
 }
 
+/** Returns the codes that stand in a field although its table does not offer them. They are retired, or come from a later release. */
+function unlisted(choices: Choice[], standing: Value | undefined): Choice[] {
+  const codes = [standing?.v].flat().filter((code): code is string => typeof code === 'string' && code !== '')
+  const label = codes.length === 1 ? standing?.text : undefined
+  return codes.filter((code) => !choices.some((c) => c.value === code)).map((code) => ({ value: code, text: label || code }))
+}
+
 /** The urgency of what came through 网络问政. It sets that source's deadlines, and nobody chooses it. */
 export const onlineUrgency = 'online'
 
@@ -49,6 +56,7 @@ export function useField(props: FieldProps, change: (path: string, value: unknow
   const choices = computed(() => {
     const { type, table, key } = props.field
     const all = offered(reference.choices(props.field)).filter((c) => props.only?.has(c.value) ?? true)
+    if (table && table !== 'accounts') all.push(...unlisted(reference.choices(props.field), props.standing?.[props.path]))
     if (table === 'urgency' && props.standing?.[props.path]?.v !== onlineUrgency) return all.filter((c) => c.value !== onlineUrgency)
     return type === 'org' || type === 'orgs' ? ownFirst(all, reference.organisations, useSession().session?.box.organisation, key) : all
   })

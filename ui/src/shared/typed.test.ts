@@ -48,3 +48,16 @@ describe('what is typed', () => {
     ).toEqual([false, true, false, true, true])
   })
 })
+
+describe('a code that the table lacks', () => {
+  const choicesOf = (type: Field['type'], v: unknown) => {
+    const field = { key: 'f', type, table: 'of_a_later_release', title: { zh: 'f', en: 'f' } } as Field
+    const { choices, problem } = useField({ field, path: 'f', values: { f: v }, standing: { f: { v } }, errors: {} }, () => undefined)
+    return [choices.value.map((c) => c.text), problem.value]
+  }
+  it('stays a choice while it stands in the field', () => {
+    expect(choicesOf('code', 'z9')).toEqual([['z9'], ''])
+    expect(choicesOf('codes', ['z8', 'z9'])).toEqual([['z8', 'z9'], ''])
+    expect(choicesOf('code', '')).toEqual([[], ''])
+  })
+})

@@ -25,15 +25,6 @@ const (
 	MarkBalance           = "balance"
 )
 
-// MarkTitles has their titles.
-var MarkTitles = map[string]domain.Text{
-	MarkCorrectionSigned:  {ZH: "更正后的协议已签字盖章", EN: "Corrected agreement signed and sealed"},
-	MarkCorrectionDropped: {ZH: "放弃更正稿", EN: "Draft of the correction dropped"},
-	MarkSignAgain:         {ZH: "新协议待签字", EN: "The new agreement awaits signatures"},
-	MarkPayment:           {ZH: "登记付款", EN: "Payment recorded"},
-	MarkBalance:           {ZH: "更新履行进度", EN: "Performance updated"},
-}
-
 // Agreement is one that the parties concluded.
 type Agreement struct {
 	Step int // its place among the standing steps

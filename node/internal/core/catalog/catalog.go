@@ -184,7 +184,7 @@ func Adopted(name string, lines []string) (*domain.Definition, error) {
 			return v.kind().Definition, nil
 		}
 	}
-	return Parse(name, []byte(text))
+	return parse(name, []byte(text), true)
 }
 
 // Kinds lists the newest version of each kind in order of their id.

@@ -53,12 +53,14 @@ func (e Errors) Unwrap() []error {
 
 // Parse reads one kind from YAML, expands its generic steps and checks it.
 // Every error it returns is an Errors.
-func Parse(name string, data []byte) (*domain.Definition, error) {
+func Parse(name string, data []byte) (*domain.Definition, error) { return parse(name, data, false) }
+
+func parse(name string, data []byte, adopted bool) (*domain.Definition, error) {
 	base, err := shared()
 	if err != nil {
 		return nil, err
 	}
-	v := &validator{file: name, base: base, ownSteps: -1}
+	v := &validator{file: name, base: base, ownSteps: -1, adopted: adopted}
 	var doc document
 	if err := v.decode(data, &doc); err != nil {
 		return nil, err

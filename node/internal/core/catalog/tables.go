@@ -222,6 +222,11 @@ func (c *Catalogue) HasCode(def *domain.Definition, table, code string) bool {
 	return ok && t.rows[code] != nil
 }
 
+// IsChoice reports whether a table has a code and does not hide it from input.
+func (c *Catalogue) IsChoice(table, code string) bool {
+	return c.HasCode(nil, table, code) && !c.tables[table].rows[code].Hidden
+}
+
 // Label gives the words for a code, the code itself when it is unknown.
 func (c *Catalogue) Label(table, code string) domain.Text {
 	if t, ok := c.tables[table]; ok {

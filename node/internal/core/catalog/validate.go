@@ -46,6 +46,8 @@ type validator struct {
 	places   map[string]*token.Position
 	ownSteps int // steps from here on are generic; -1: none are
 	errors   Errors
+
+	adopted bool // A box has checked the kind already, perhaps against longer code tables.
 }
 
 // bad notes an error at a path such as steps[2].to.
@@ -192,24 +194,24 @@ func (v *validator) tables() {
 	}
 }
 
-// codes finds the codes of a table, the kind's own first.
-func (v *validator) codes(table string) (map[string]bool, bool) {
+// hasTable reports whether the kind or the catalogue has a code table.
+func (v *validator) hasTable(table string) bool {
+	_, own := v.def.Table(table)
+	return own || v.base.tables[table] != nil
+}
+
+// hasCode reports whether the kind may name a code of a table, its own first. It notes an error if that needs a higher level.
+func (v *validator) hasCode(table, code string) bool {
 	if own, ok := v.def.Table(table); ok {
-		out := map[string]bool{}
-		for _, c := range own.Codes {
-			out[c.Code] = true
-		}
-		return out, true
+		_, has := own.Code(code)
+		return has
 	}
 	t, ok := v.base.tables[table]
-	if !ok {
-		return nil, false
+	if !ok || t.rows[code] == nil {
+		return ok && v.adopted && v.def.Level >= levelOpenTables
 	}
-	out := map[string]bool{}
-	for code := range t.rows {
-		out[code] = true
-	}
-	return out, true
+	v.codeFitsLevel(table, code)
+	return true
 }
 
 func (v *validator) fields() {
@@ -323,10 +325,9 @@ func (v *validator) tableOf(path string, f *domain.Field) {
 	case coded && f.Table == "" && !slices.Contains(freeCodes, v.def.Family):
 		v.bad(path, "代码字段必须指定代码表 table", "A code needs a table.")
 	case coded && f.Table != "" && f.Table != tableAccounts:
-		codes, ok := v.codes(f.Table)
-		if !ok {
+		if !v.hasTable(f.Table) {
 			v.bad(path+".table", "没有代码表 "+f.Table, "There is no code table "+f.Table+".")
-		} else if f.Default != "" && !codes[f.Default] {
+		} else if f.Default != "" && !v.hasCode(f.Table, f.Default) {
 			v.bad(path+".default", "默认值不在代码表中", "The default is not in the table.")
 		}
 	}
@@ -534,7 +535,7 @@ func (v *validator) alarm(path string, a domain.AlarmRule) {
 	if _, ok := v.def.Step(a.Step); !ok {
 		v.bad(path+".step", "没有步骤 "+a.Step, "There is no step "+a.Step+".")
 	}
-	if codes, _ := v.codes(tableAlarms); !codes[a.Reason] {
+	if !v.hasCode(tableAlarms, a.Reason) {
 		v.bad(path+".reason", "没有告警原因 "+a.Reason, "There is no reason "+a.Reason+" for an alarm.")
 	}
 	if a.Level < 1 || a.Level > 4 {

@@ -130,8 +130,7 @@ func (v *validator) constant(path string, f *domain.Field, value string) {
 	}
 	ok := f.Type == domain.TypeBool && (value == "true" || value == "false")
 	if f.Type == domain.TypeCode {
-		codes, known := v.codes(f.Table)
-		ok = known && codes[value] || f.Table == ""
+		ok = f.Table == "" || v.hasCode(f.Table, value)
 	}
 	if !ok {
 		v.bad(path+".value", "固定值 "+value+" 不适合字段 "+f.Key, "The value "+value+" does not suit the field "+f.Key+".")
@@ -175,8 +174,7 @@ func (v *validator) opens(path string, s *domain.Step) {
 		v.bad(path+".note", "要把说明转给另一件，说明须为必填", "A note that is passed on must be required.")
 	}
 	v.conversion(path, s)
-	relations, _ := v.codes("relation")
-	if !relations[o.Relation] || !relations[o.Inverse] {
+	if !v.hasCode("relation", o.Relation) || !v.hasCode("relation", o.Inverse) {
 		v.bad(path+".relation", "没有这种关联关系", "There is no such relation.")
 	}
 }
@@ -381,9 +379,8 @@ func (v *validator) comparable(path string, f *domain.Field, in []string) {
 	if f.Table == "" || f.Table == tableAccounts {
 		return
 	}
-	codes, _ := v.codes(f.Table)
 	for i, code := range in {
-		if code != "" && codes != nil && !codes[code] {
+		if code != "" && v.hasTable(f.Table) && !v.hasCode(f.Table, code) {
 			v.bad(fmt.Sprintf("%s.in[%d]", path, i), "代码表 "+f.Table+" 没有 "+code, "The table "+f.Table+" has no "+code+".")
 		}
 	}

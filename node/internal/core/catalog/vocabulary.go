@@ -14,9 +14,12 @@ import (
 
 // A definition is read by every box of a county, and one that meets a word
 // that it does not know can go on with nothing that follows. So each level has
-// its vocabulary: the keys, effects, roles, tables and codes that the releases
+// its vocabulary: the keys, effects, roles and tables that the releases
 // of that level know. vocabulary/N.txt is FROZEN; a level gets its file when
 // it is released. The newest level may use whatever this release reads.
+
+// levelOpenTables is the level from which boxes load a kind that names a code which they do not know. Below it codes are words too.
+const levelOpenTables = 6
 
 // vocabulary gives the words of each released level.
 var vocabulary = sync.OnceValues(func() (map[uint16]map[string]bool, error) {
@@ -45,11 +48,20 @@ func (v *validator) level(g *generic) {
 		used = append(used, fmt.Sprintf("generic=%d", g.Version))
 	}
 	for _, word := range used {
-		if !known[word] {
+		if !known[word] && (v.def.Level < levelOpenTables || !strings.HasPrefix(word, "code=")) {
 			v.bad("level", fmt.Sprintf("第 %d 级的机器还不认识 %s，请写 level: %d", v.def.Level, word, v.def.Level+1),
 				fmt.Sprintf("Boxes of level %d do not know %s. Write level: %d.", v.def.Level, word, v.def.Level+1))
 			return
 		}
+	}
+}
+
+// codeFitsLevel refuses a code that release 0.5 lacks, wherever a kind of its level or a lower one names it.
+func (v *validator) codeFitsLevel(table, code string) {
+	all, err := vocabulary()
+	if word := "code=" + table + "/" + code; err == nil && v.def.Level < levelOpenTables && !all[levelOpenTables-1][word] {
+		v.bad("level", fmt.Sprintf("第 %d 级的机器还不认识 %s，请写 level: %d", v.def.Level, word, levelOpenTables),
+			fmt.Sprintf("Boxes of level %d do not know %s. Write level: %d.", v.def.Level, word, levelOpenTables))
 	}
 }
 

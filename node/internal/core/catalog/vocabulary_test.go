@@ -41,7 +41,7 @@ func TestVocabulary(t *testing.T) {
 		t.Errorf("the newest level is %d, but everything since the last release belongs to level %d", envelope.Level, frozen+1)
 	}
 	for _, word := range words {
-		if envelope.Level == frozen && !all[frozen][word] {
+		if envelope.Level == frozen && !all[frozen][word] && !strings.HasPrefix(word, "code=") {
 			t.Errorf("level %d was released without %s: raise envelope.Level", frozen, word)
 		}
 	}
@@ -169,6 +169,34 @@ func TestKindOfAnOlderLevelUsesItsWords(t *testing.T) {
 		newer := strings.Replace(string(kind), "\nlevel: 1\n", "\nlevel: 2\n", 1)
 		if _, err := Parse("bench.yaml", []byte(newer)); err != nil {
 			t.Errorf("at the next level: %v", err)
+		}
+	}
+}
+
+func TestWhichCodesAKindMayName(t *testing.T) {
+	places := map[string]string{
+		"default":   "  - {key: why, title: {zh: 原因, en: Why}, type: code, table: alarm_reason, default: CODE}\nstates:\n",
+		"condition": "  - {key: why, title: {zh: 原因, en: Why}, type: code, table: alarm_reason}\nrestricted: {field: why, in: [CODE]}\nstates:\n",
+		"alarm":     "alarms: [{step: report, reason: CODE, level: 2, when: {present: count}}]\nstates:\n",
+	}
+	for place, lines := range places {
+		for _, c := range []struct {
+			level, code       string
+			adoptable, loaded bool
+		}{
+			{"5", "manual", true, true},
+			{"5", "danger", false, false}, // The table has it since level 6.
+			{"5", "of_a_later_release", false, false},
+			{"6", "danger", true, true},
+			{"6", "of_a_later_release", false, true},
+		} {
+			kind := strings.NewReplacer("\nlevel: 1\n", "\nlevel: "+c.level+"\n", "\nstates:\n", "\n"+strings.Replace(lines, "CODE", c.code, 1)).
+				Replace(bench(t))
+			_, refused := Parse("bench.yaml", []byte(kind))
+			_, failed := Adopted("bench.yaml", strings.Split(kind, "\n"))
+			if (refused == nil) != c.adoptable || (failed == nil) != c.loaded {
+				t.Errorf("%s as a %s at level %s: adopting gives %v, and loading %v", c.code, place, c.level, refused, failed)
+			}
 		}
 	}
 }

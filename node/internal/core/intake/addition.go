@@ -190,7 +190,7 @@ func (in Intake) reportApart(id envelope.RecordID, r *domain.Record, a Addition)
 	maps.Copy(fields, map[string]any{domain.FieldTitle: title, fieldContent: a.text(), "type": "01", "line": "appeal", "scale": "01",
 		"urgency": cmp.Or(a.Urgency, "online"), "followed": a.Step == StepToldMore})
 	maps.Copy(fields, a.Fields)
-	report := Report{ID: AdditionID(a.Key), Kind: records.KindEvent, Step: records.StepTakeIn, Fields: fields, Private: a.Private,
+	report := Report{ID: AdditionID(a.Key), From: id, Kind: records.KindEvent, Step: records.StepTakeIn, Fields: fields, Private: a.Private,
 		Confidential: a.Confidential, Open: map[string]any{domain.InRecord: id.String(), domain.InRelation: records.RelationAddition}}
 	report.about, err = in.accusedIn(r)
 	report.Confidential, report.History = report.Confidential || report.about != "", a.History

@@ -46,7 +46,7 @@ func (in Intake) annotateFiles(v *view.Viewer, f lookup.Found, out *api.Record) 
 	out.Notes = append(out.Notes, api.RecordNote{ID: "files", Urgent: records.IsEmergency(f.Record),
 		Text: v.Say("来件的附件还没有提供给"+names+"。请先看一遍，从内容和文件名都认不出反映人的，才可以提供。",
 			names+": the report's attachments have not been given to them. Give them only if no content or file name tells who sent it."),
-		Button: &api.NextStep{Step: stepGiveFiles, Title: records.LaterMarks[records.MarkFilesGiven].In(v.Lang)}})
+		Button: &api.NextStep{Step: stepGiveFiles, Title: v.Label("step_mark", records.MarkFilesGiven)}})
 	return nil
 }
 

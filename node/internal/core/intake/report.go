@@ -33,6 +33,8 @@ type Report struct {
 	Then         string         // a step without input that the box takes in the same request
 	History      bool           // It tells of the past, so its words of danger do not ring.
 
+	From envelope.RecordID // as in matter.Input
+
 	about string // text of the matter that this one is an addition to
 }
 
@@ -91,11 +93,11 @@ func (in Intake) DraftSuccessor(source *domain.Record, def *domain.Definition, r
 func (in Intake) draft(box policy.Caller, def *domain.Definition, report Report) ([]*matter.Draft, error) {
 	m := in.matters
 	report.fit(def)
-	d, err := m.DraftCreate(box, report.ID, report.Kind, report.Step, matter.Input{Fields: report.Fields})
+	d, err := m.DraftCreate(box, report.ID, report.Kind, report.Step, matter.Input{Fields: report.Fields, From: report.From})
 	if wrong := new(errs.InputError); errors.As(err, &wrong) {
 		report.setAside(def, wrong)
 		report.fit(def)
-		d, err = m.DraftCreate(box, report.ID, report.Kind, report.Step, matter.Input{Fields: report.Fields})
+		d, err = m.DraftCreate(box, report.ID, report.Kind, report.Step, matter.Input{Fields: report.Fields, From: report.From})
 	}
 	if err != nil {
 		return nil, err

@@ -13,6 +13,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/core/audit"
 	"github.com/fengqiao/fengqiao/node/internal/core/intake"
+	"github.com/fengqiao/fengqiao/node/internal/core/marks"
 	"github.com/fengqiao/fengqiao/node/internal/core/matter"
 	"github.com/fengqiao/fengqiao/node/internal/core/policy"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
@@ -46,7 +47,7 @@ func (b office) dispatched() *domain.Record {
 func (b office) ringing() (about []*domain.Record) {
 	b.T.Helper()
 	for _, alarm := range b.all(records.KindAlarm) {
-		if records.AlarmReason(alarm) == records.ReasonDanger {
+		if marks.AlarmReason(alarm) == records.ReasonDanger {
 			id, err := envelope.ParseRecordID(alarm.Text("source"))
 			if err != nil {
 				b.T.Fatal(err)

@@ -7,6 +7,7 @@ import (
 
 	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/node/domain"
+	"github.com/fengqiao/fengqiao/node/internal/core/marks"
 	"github.com/fengqiao/fengqiao/node/internal/core/policy"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
 	"github.com/fengqiao/fengqiao/node/internal/lib/errs"
@@ -62,7 +63,7 @@ type AlarmRule struct {
 
 // ruleOf returns the rule of an alarm's reason, or else that of the code under which it is stored.
 func (b *Matters) ruleOf(alarm *domain.Record) AlarmRule {
-	for _, reason := range []string{records.AlarmReason(alarm), alarm.Text("reason")} {
+	for _, reason := range []string{marks.AlarmReason(alarm), alarm.Text("reason")} {
 		if rule, ok := b.StepHooks.Alarms[reason]; ok {
 			return rule
 		}

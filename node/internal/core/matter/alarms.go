@@ -14,6 +14,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/core/ledger"
 	"github.com/fengqiao/fengqiao/node/internal/core/lookup"
+	"github.com/fengqiao/fengqiao/node/internal/core/marks"
 	"github.com/fengqiao/fengqiao/node/internal/core/policy"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
 	"github.com/fengqiao/fengqiao/node/internal/lib/clock"
@@ -64,8 +65,8 @@ func (b *Matters) rungOver(def *domain.Definition, r *domain.Record) bool {
 
 // Alarm is what the box wants people to know at once.
 type Alarm struct {
-	Reason string // code of the table alarm_reason, or one of records.LaterReasons
-	Text   string // follows the title of a later reason; it must hold no personal data
+	Reason string // code of the table alarm_reason
+	Text   string // follows the title of a reason that people cannot choose; it must hold no personal data
 	Level  int64  // 1 highest … 4
 	Record envelope.RecordID
 	Clock  string // that ran out; each of a matter's clocks rings
@@ -87,15 +88,14 @@ func (a Alarm) ID() envelope.RecordID {
 
 // Open returns the open inputs of the step that raises the alarm.
 func (a Alarm) Open() map[string]any {
-	if _, later := records.LaterReasons[a.Reason]; later {
-		return map[string]any{domain.InReason: a.Reason}
-	}
-	return nil
+	_, inputs := marks.StoredReason(a.Reason)
+	return inputs
 }
 
 // Input returns the fields of the step that raises the alarm.
 func (a Alarm) Input() Input {
-	in := Input{Fields: map[string]any{"reason": cmp.Or(records.LaterReasons[a.Reason].Stored, a.Reason), "level": a.Level}}
+	code, _ := marks.StoredReason(a.Reason)
+	in := Input{Fields: map[string]any{"reason": code, "level": a.Level}}
 	if a.Text != "" {
 		in.Fields["text"] = a.Text
 	}

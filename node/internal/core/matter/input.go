@@ -1,6 +1,8 @@
 package matter
 
 import (
+	"cmp"
+	"errors"
 	"fmt"
 	"slices"
 	"strings"
@@ -36,6 +38,8 @@ type Input struct {
 	Signer string `json:"-"`
 	// Relay is set if the box writes down the words of a citizen or another system, so that they are screened.
 	Relay Relay `json:"-"`
+	// From is the record whose values a new one copies. Its codes pass even if this release does not know them.
+	From envelope.RecordID `json:"-"`
 }
 
 const (
@@ -61,6 +65,7 @@ type Reader struct {
 	P     *policy.Policy
 	By    policy.Caller
 	given map[string]any
+	from  envelope.RecordID // see Input.From
 	Box   *Matters
 	Def   *domain.Definition
 	now   time.Time
@@ -72,7 +77,8 @@ type Reader struct {
 
 func (b *Matters) readInput(p *policy.Policy, by policy.Caller, def *domain.Definition, step *domain.Step, in Input) (Values, error) {
 	now, _ := b.Ledger.Clock.Now()
-	rd := &Reader{P: p, By: by, given: in.Fields, Box: b, Def: def, now: time.UnixMilli(now), Out: Values{Open: map[string]any{}}}
+	rd := &Reader{P: p, By: by, given: in.Fields, from: in.From, Box: b, Def: def, now: time.UnixMilli(now),
+		Out: Values{Open: map[string]any{}}}
 	for _, path := range SortedKeys(in.Fields) {
 		field, ok := def.FieldAt(path)
 		if !ok {
@@ -255,11 +261,31 @@ func (rd *Reader) code(path string, f *domain.Field, s string) bool {
 	default:
 		known = f.Table == "" || f.Table == "accounts" && rd.isAccount(s) || rd.Box.Ledger.Kinds.Embedded.HasCode(rd.Def, f.Table, s) ||
 			rd.isFeatureCode(f.Table, s)
+		if f.Table == records.TableAlarmReason && !rd.By.User.IsZero() {
+			known = rd.Box.Ledger.Kinds.Embedded.IsChoice(f.Table, s)
+		}
+		known = known || f.Table != "accounts" && rd.stands(f.Table, s)
 	}
 	if !known {
 		rd.wrong.Add(path, "unknown_code", f.Title.ZH+"不在可选范围内，请从列表中选择", f.Title.EN+" is not one of the choices. Pick it from the list.")
 	}
 	return known
+}
+
+// stands reports whether the record that is changed or copied has a code already. A later release may have written it.
+func (rd *Reader) stands(table, code string) bool {
+	r, err := rd.Box.Ledger.Record(rd.from)
+	if err != nil {
+		if !errors.Is(err, errs.ErrNotFound) {
+			rd.failed = cmp.Or(rd.failed, err)
+		}
+		return false
+	}
+	def, known := rd.P.Definition(r.Definition)
+	return known && slices.ContainsFunc(SortedKeys(r.Open), func(path string) bool {
+		f, isField := def.FieldAt(path)
+		return isField && f.Table == table && (r.Open[path] == any(code) || slices.Contains(r.List(path), code))
+	})
 }
 
 func (rd *Reader) isAccount(s string) bool {

@@ -196,7 +196,7 @@ func (b *Matters) half(c policy.Caller, id envelope.RecordID, effect domain.Effe
 // three stand or fall together.
 func (b *Matters) opening(c policy.Caller, d *Draft, r *domain.Record) ([]*Draft, error) {
 	o := d.Step.Opens
-	in := Input{Fields: map[string]any{}}
+	in := Input{Fields: map[string]any{}, From: r.ID}
 	for key, value := range o.Values {
 		in.Fields[key] = value
 	}

@@ -1,6 +1,7 @@
 package matter
 
 import (
+	"cmp"
 	"context"
 	"maps"
 	"slices"
@@ -81,6 +82,7 @@ func (b *Matters) encrypt(p *policy.Policy, d *Draft, existing *domain.Record) e
 
 // ParseValues parses an input into a draft and encrypts nothing, as a dry run needs it.
 func (b *Matters) ParseValues(p *policy.Policy, d *Draft, in Input) (err error) {
+	in.From = cmp.Or(in.From, d.Record)
 	d.Values, err = b.readInput(p, d.Caller, d.Def, d.Step, in)
 	if err == nil && (d.Step.Effect == domain.Create || d.Step.Effect == domain.Amend) {
 		b.deriveTypes(d.Def, &d.Values)

@@ -45,40 +45,6 @@ const (
 	MarkKept          = "retention_kept" // the matter was struck from this year's proposal to erase
 )
 
-// LaterMarks has the titles of the marks that are not in step_mark, because a released rules level freezes its tables.
-var LaterMarks = map[string]domain.Text{
-	MarkHeld:          {ZH: "像是举报，先按保密处理", EN: "Held, because it reads as an accusation"},
-	MarkCardAnswered:  {ZH: "答复督办", EN: "Answer the card"},
-	MarkOverruled:     {ZH: "改按上级的意见记载", EN: "Replaced by the county's decision"},
-	MarkWarningState:  {ZH: "预警有变化", EN: "The warning changed"},
-	MarkWarningBefore: {ZH: "此前的预警内容", EN: "The warning until now"},
-	MarkUrgencyMerged: {ZH: "随并入的事项提高紧急程度", EN: "Urgency raised by a merged matter"},
-	MarkNotable:       {ZH: "乡贤意见", EN: "Opinion of a notable"},
-	MarkDigestRead:    {ZH: "审阅并共享摘要", EN: "Digest read and released"},
-
-	MarkWording:    {ZH: "值班室转述", EN: "The desk's wording"},
-	MarkFilesGiven: {ZH: "提供附件", EN: "Give the attachments"},
-	MarkRemark:     {ZH: "转办时的留言", EN: "Message with the conversion"},
-
-	MarkDossierPassed: {ZH: "卷宗评查", EN: "Dossier checked"},
-	MarkInterim:       {ZH: "阶段性答复", EN: "Interim answer"},
-
-	MarkSplit:      {ZH: "拆分诉求", EN: "Demand split off"},
-	MarkAlongside:  {ZH: "转办，本件照常办理", EN: "Converted, and still at work"},
-	MarkSameAs:     {ZH: "另有一件反映同一件事", EN: "Another matter is about the same"},
-	MarkTakenBack:  {ZH: "撤回转办", EN: "Conversion taken back"},
-	MarkHasOutcome: {ZH: "转办件的结果", EN: "Outcome of the successor"},
-
-	MarkTwin:       {ZH: "同一单号收到两次", EN: "Ticket received twice"},
-	MarkTwinKeeps:  {ZH: "本件照常答复", EN: "Answer this one"},
-	MarkTwinYields: {ZH: "由另一件答复", EN: "Let the other answer"},
-
-	MarkDigestWithheld: {ZH: "不共享摘要", EN: "Digest withheld"},
-	MarkDigestTitle:    {ZH: "修改摘要：案件名称", EN: "Digest corrected: title"},
-	MarkDigestFacts:    {ZH: "修改摘要：纠纷事实", EN: "Digest corrected: facts"},
-	MarkDigestTerms:    {ZH: "修改摘要：协议内容", EN: "Digest corrected: terms"},
-}
-
 // ReasonRetention is the reason to erase a matter whose retention period is over.
 const ReasonRetention = "retention"
 

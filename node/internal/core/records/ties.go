@@ -23,12 +23,6 @@ const RelationSplitFrom = "split_from"
 // ActionSplit is the action that makes a part. No kind has it as a step.
 const ActionSplit = "split"
 
-// LaterRelations has the titles of the relations that the frozen table lacks.
-var LaterRelations = map[string]domain.Text{
-	RelationSplitFrom: {ZH: "由其拆分", EN: "Split from"},
-	MarkSplit:         {ZH: "拆分出", EN: "Split off"},
-}
-
 // TieWord stands in the input "clocks" of a tie. No request can set that input in any release, so nobody can type a tie as a note.
 const TieWord = "unchanged"
 

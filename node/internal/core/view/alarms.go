@@ -12,6 +12,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/core/ledger"
 	"github.com/fengqiao/fengqiao/node/internal/core/lookup"
+	"github.com/fengqiao/fengqiao/node/internal/core/marks"
 	"github.com/fengqiao/fengqiao/node/internal/core/matter"
 	"github.com/fengqiao/fengqiao/node/internal/core/policy"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
@@ -24,11 +25,12 @@ func (v *Viewer) Alarm(r *domain.Record) (api.Alarm, error) {
 	if err != nil {
 		return api.Alarm{}, err
 	}
-	a := api.Alarm{ID: r.ID.String(), Level: r.Int("level"), Reason: records.AlarmReason(r), Title: title,
+	a := api.Alarm{ID: r.ID.String(), Level: r.Int("level"), Reason: marks.AlarmReason(r), Title: title,
 		RaisedAt: records.LastRaised(r), State: r.State, Version: lookup.Version(r)}
 	def, known := v.Policy.Definition(r.Definition)
 	a.Recused = known && v.Policy.Recused(v.Caller, def, r)
-	if known && a.Reason != r.Text("reason") && r.Has("text") && !v.Caller.Away {
+	boxOnly := !v.Box.Ledger.Kinds.Embedded.IsChoice(records.TableAlarmReason, a.Reason)
+	if known && boxOnly && r.Has("text") && !v.Caller.Away {
 		detail, err := v.Plain(def, r, "text")
 		if err != nil {
 			return a, err
@@ -56,10 +58,7 @@ func (v *Viewer) Alarm(r *domain.Record) (api.Alarm, error) {
 // AlarmTitle says why an alarm rings. What a tenant above asked goes by one code,
 // which boxes of every release read, and here by what it did.
 func (v *Viewer) AlarmTitle(ring *domain.Record) (string, error) {
-	reason := records.AlarmReason(ring)
-	if later, ok := records.LaterReasons[reason]; ok {
-		return later.Title.In(v.Lang), nil
-	}
+	reason := marks.AlarmReason(ring)
 	title := cmp.Or(v.restoredTitle(ring), v.Label("alarm_reason", reason))
 	source, err := envelope.ParseRecordID(ring.Text("source"))
 	if err != nil || reason != reasonInstructed {

@@ -113,8 +113,6 @@ func (v *Viewer) Write(id envelope.OpID, record envelope.RecordID, verdict envel
 		item.Role, item.OrganisationName = v.Label("role", e.Actor.Role), v.Policy.Name(e.Actor.Organisation)
 		if !e.Actor.User.IsZero() {
 			item.Actor = e.Actor.User.String()
-		} else if domain.IsUnitAnswer(e.Actor) { // The table of roles is frozen.
-			item.Role = item.ActorName
 		}
 	}
 	return item, nil

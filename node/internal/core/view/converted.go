@@ -35,11 +35,3 @@ func (v *Viewer) returnedToViewer(f lookup.Found, e domain.Entry) bool {
 	by := f.Record.Author()
 	return slices.ContainsFunc(v.Caller.Grants, func(g domain.Grant) bool { return g.Role == by.Role && g.Organisation == by.Organisation })
 }
-
-// relationTitle says how two records are related.
-func (v *Viewer) relationTitle(relation string) string {
-	if title, later := records.LaterRelations[relation]; later {
-		return title.In(v.Lang)
-	}
-	return v.Label("relation", relation)
-}

@@ -38,8 +38,8 @@ type KindRules struct {
 	// Next names the steps that may be next, the best first. They come before those that the order of states suggests,
 	// and a bad rating proposes no rework.
 	Next func(*domain.Definition, *domain.Record) []string
-	// MarkTitles gives entries of the timeline their titles by the input "relation".
-	MarkTitles map[string]domain.Text
+	// MarkTable is the code table with the titles of the marks that any step of the kind may bear.
+	MarkTable string
 	// HiddenInputs are left out of the timeline.
 	HiddenInputs []string
 	// WakesPhone decides whether a change wakes a person's phone.

@@ -14,6 +14,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/core/files"
 	"github.com/fengqiao/fengqiao/node/internal/core/ledger"
 	"github.com/fengqiao/fengqiao/node/internal/core/lookup"
+	"github.com/fengqiao/fengqiao/node/internal/core/marks"
 	"github.com/fengqiao/fengqiao/node/internal/core/policy"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
 	"github.com/fengqiao/fengqiao/node/internal/lib/clock"
@@ -169,7 +170,10 @@ func (v *Viewer) title(f lookup.Found) (string, error) {
 		return v.titleOfSource(f)
 	}
 	if f.Def.ID == records.KindAlarm {
-		return records.LaterReasons[records.AlarmReason(f.Record)].Title.In(v.Lang), nil
+		if reason := marks.AlarmReason(f.Record); reason != f.Record.Text("reason") { // Otherwise its heading says it.
+			return v.Label(records.TableAlarmReason, reason), nil
+		}
+		return "", nil
 	}
 	if _, ok := f.Def.FieldAt("title"); ok {
 		text, err := v.Plain(f.Def, f.Record, "title")
@@ -573,6 +577,7 @@ func (v *Viewer) Entry(f lookup.Found, e domain.Entry) (api.TimelineEntry, error
 		t.Title, e.Inputs = v.erasingTitle(what), map[string]any{"reason": e.Inputs["reason"]}
 		step = policy.EraseStep(f.Def)
 	}
+	tables, kindMarks := v.Box.Ledger.Kinds.Embedded, v.Box.ViewHooks.Kinds[f.Def.ID].MarkTable
 	if lookup.Corrects(&e) {
 		t.Title, e.Inputs = v.Say("办结后更正", "Corrected after closing"), map[string]any{"reason": e.Inputs["reason"]}
 		id, _ := records.StepOf(f.Def, domain.Amend)
@@ -583,14 +588,14 @@ func (v *Viewer) Entry(f lookup.Found, e domain.Entry) (api.TimelineEntry, error
 		t.Title, e.Inputs = v.Say("无法协办", "Cannot help"), nil
 	} else if e.Inputs["relation"] == records.RelationQuestion {
 		e.Inputs = nil
-	} else if title, marked := v.Box.ViewHooks.Kinds[f.Def.ID].MarkTitles[records.Text(e.Inputs["relation"])]; marked {
-		t.Title, e.Inputs = title.In(v.Lang), nil
+	} else if mark := records.Text(e.Inputs["relation"]); tables.HasCode(nil, kindMarks, mark) {
+		t.Title, e.Inputs = v.Label(kindMarks, mark), nil
 	} else if passed, is := records.SuccessionOf(e); is {
 		t.Title, e.Inputs = v.successionTitle(passed), nil
 	} else if restricts(e) {
 		t.Title = v.Say("随相关事项限制知悉", "Restricted as a matter that belongs to it")
 	}
-	if mark := records.MarkOf(e); mark != "" && v.Box.Ledger.Kinds.Embedded.HasCode(nil, "step_mark", mark) {
+	if mark := records.MarkOf(e); tables.HasCode(nil, "step_mark", mark) {
 		t.Title, e.Inputs = v.Label("step_mark", mark), nil
 	} else if mark == domain.MarkCardNotDue {
 		t.Title = v.Say("时限重新计算，取消"+card, card+" lifted: the deadline was counted again")
@@ -599,8 +604,6 @@ func (v *Viewer) Entry(f lookup.Found, e domain.Entry) (api.TimelineEntry, error
 				card+" lifted: another office had the matter while the line was cut")
 		}
 		e.Inputs = nil
-	} else if title, known := records.LaterMarks[mark]; known {
-		t.Title, e.Inputs = title.In(v.Lang), nil
 	}
 	if domain.IsUnitAnswer(e.Actor) {
 		if err := v.signAnswer(f, &e, &t); err != nil {
@@ -676,10 +679,6 @@ func (v *Viewer) ActorName(a envelope.Actor) string {
 		return v.Say("本机", "System")
 	case domain.RoleTechnician:
 		return v.Say("现场技术员", "Technician")
-	case domain.RoleByLink:
-		return v.Say("通过链接回复", "By link")
-	case domain.RoleByText:
-		return v.Say("通过短信回复", "By text message")
 	}
 	if name, ok := v.Box.Lookup.PersonalName(a.User); ok {
 		return name
@@ -778,7 +777,7 @@ func (v *Viewer) inputText(def *domain.Definition, step *domain.Step, name strin
 		if text == records.RelationConvertedFrom { // The title of the step says so.
 			return ""
 		}
-		return v.relationTitle(text)
+		return v.Label("relation", text)
 	case domain.InStep:
 		return v.StepTitle(def, text)
 	case domain.InLimit:
@@ -943,7 +942,7 @@ func (v *Viewer) Link(id envelope.RecordID, relation string) []api.Link {
 	if err != nil {
 		return nil
 	}
-	title := v.relationTitle(relation)
+	title := v.Label("relation", relation)
 	if title == "" {
 		title = relation
 	}

@@ -119,7 +119,7 @@ func (b *Archive) publish(ctx context.Context, of envelope.RecordID, d *outgoing
 	if d.sum > 0 {
 		inputs[records.InDigestSum] = d.sum
 	}
-	box, in := b.app.Commands.OwnCaller(), matter.Input{Fields: d.fields()}
+	box, in := b.app.Commands.OwnCaller(), matter.Input{Fields: d.fields(), From: of}
 	_, err := b.app.Commands.CreateWith(ctx, box, matter.NewRecordID(), records.KindDigest, "", in, inputs)
 	return err
 }

@@ -129,8 +129,7 @@ func (b *Callouts) advanceOne(ctx context.Context, r *domain.Record) error {
 }
 
 // reasonTelephone is stored under a code that ends with its call-out.
-var reasonTelephone = records.DeclareReason("callout_telephone", "manual",
-	"召集的短信和电话没有发到，请到“应急调度”看名单并打电话", "A call-out's messages do not get through. Telephone those named on Call-outs")
+const reasonTelephone = "callout_telephone"
 
 // askToTelephone rings at the desk, which trusts the gateway and may not have the list open. Those who were called within one
 // minute share an alarm.

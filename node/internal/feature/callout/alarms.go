@@ -10,6 +10,7 @@ import (
 
 	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/node/domain"
+	"github.com/fengqiao/fengqiao/node/internal/core/marks"
 	"github.com/fengqiao/fengqiao/node/internal/core/matter"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
 	"github.com/fengqiao/fengqiao/node/internal/core/route"
@@ -65,7 +66,7 @@ func isRound(r, about *domain.Record) bool {
 // alarmRank returns the rank of an alarm's first round. A report from outside is unverified until a person has taken a step on it,
 // unless a hotline's own operator made it an emergency.
 func (b *Callouts) alarmRank(alarm *domain.Record) (rank, error) {
-	reason := records.AlarmReason(alarm)
+	reason := marks.AlarmReason(alarm)
 	id, _ := envelope.ParseRecordID(alarm.Text("source")) // What is no ID finds no matter.
 	r, err := b.integrations.Find(id)
 	untouched := r != nil && records.FromOutside(r) && alarm.Author().Role == domain.RoleBox && !records.Responded(r) &&

@@ -18,7 +18,6 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/core/ledger"
 	"github.com/fengqiao/fengqiao/node/internal/core/localdb"
 	"github.com/fengqiao/fengqiao/node/internal/core/matter"
-	"github.com/fengqiao/fengqiao/node/internal/core/records"
 	"github.com/fengqiao/fengqiao/node/internal/core/released"
 	"github.com/fengqiao/fengqiao/node/internal/core/view"
 	"github.com/fengqiao/fengqiao/node/internal/lib/danger"
@@ -42,11 +41,9 @@ const (
 	longestReply = 2000 // characters
 )
 
-var (
-	reasonReply = records.DeclareReason("callout_reply", "outer_added",
-		"被召集的人有回复，请到“应急调度”查看", "Somebody who was called has replied. Read it on Call-outs")
-	reasonStray = records.DeclareReason("callout_stray", "outer_added",
-		"收到对不上召集或任务的短信，请到“应急调度”查看", "A text came that names no call-out or task. Read it on Call-outs")
+const (
+	reasonReply = "callout_reply"
+	reasonStray = "callout_stray"
 )
 
 // incoming is a reply, with all codes that its telephone was given.

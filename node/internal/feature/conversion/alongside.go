@@ -16,8 +16,7 @@ import (
 // The step of a conversion takes a matter from its holder and stops its clocks. Where that would call somebody off, a note
 // is written in its place, and the successor runs alongside the source.
 
-var reasonTurnedAway = records.DeclareReason("conversion_refused", "outer_added",
-	"转办件未被受理，请另行安排", "The successor turned the matter away. Decide what follows")
+const reasonTurnedAway = "conversion_refused"
 
 // staysAtWork reports whether a conversion has to leave a matter as it is.
 func staysAtWork(r *domain.Record) bool {

@@ -76,7 +76,7 @@ func (s *service) open(c policy.Caller, d *matter.Draft, r *domain.Record) ([]*m
 	}
 	id := successorID(r, o.Kind)
 	d.Values.Open[domain.InRecord] = id.String()
-	report := intake.Report{ID: id, Kind: o.Kind, Step: o.Step, Fields: fields, Open: map[string]any{
+	report := intake.Report{ID: id, From: r.ID, Kind: o.Kind, Step: o.Step, Fields: fields, Open: map[string]any{
 		domain.InRecord: r.ID.String(), domain.InRelation: o.Relation, domain.InTo: holder}}
 	for _, text := range d.Values.Text {
 		if text.Path == domain.InNote {

@@ -61,7 +61,7 @@ func (s *service) split(c policy.Caller, def *domain.Definition, r *domain.Recor
 	if to := in.Inputs["to"]; to != nil && to != "" {
 		then = append(then, matter.PlannedStep{Step: "dispatch", Input: matter.Input{Inputs: map[string]any{"to": to}}})
 	}
-	part, err := s.app.Commands.DraftCreate(author, matter.NewRecordID(), def.ID, first, matter.Input{Fields: fields})
+	part, err := s.app.Commands.DraftCreate(author, matter.NewRecordID(), def.ID, first, matter.Input{Fields: fields, From: r.ID})
 	if err != nil {
 		return nil, err
 	}

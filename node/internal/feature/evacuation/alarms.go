@@ -9,6 +9,7 @@ import (
 
 	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/node/domain"
+	"github.com/fengqiao/fengqiao/node/internal/core/marks"
 	"github.com/fengqiao/fengqiao/node/internal/core/matter"
 	"github.com/fengqiao/fengqiao/node/internal/core/policy"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
@@ -17,10 +18,10 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/model/incident"
 )
 
-var (
-	reasonStays  = records.DeclareReason("household_stays", "manual", "危险区有住户不肯走或又回家了", "A household refuses to leave, or went back")
-	reasonSilent = records.DeclareReason("village_silent", "manual", "转移通知没有人响应，请打电话", "Nobody confirmed the order to evacuate. Call them")
-	reasonLate   = records.DeclareReason("late_tick", "added", "响应终止后又收到转移情况，请核对", "News of the evacuation came after the end")
+const (
+	reasonStays  = "household_stays"
+	reasonSilent = "village_silent"
+	reasonLate   = "late_tick"
 )
 
 // lateFor is how long after its arrival a late tick is still news.
@@ -30,7 +31,7 @@ const lateFor = 24 * time.Hour
 func (f evacuations) alarmRule() matter.AlarmRule {
 	return matter.AlarmRule{Cause: func(open matter.OpenAlarm) (matter.Cause, error) {
 		if open.Closed() {
-			if records.AlarmReason(open.Alarm) == reasonStays && open.Alarm.State == "raised" {
+			if marks.AlarmReason(open.Alarm) == reasonStays && open.Alarm.State == "raised" {
 				return matter.CauseWaits, nil
 			}
 			return matter.CauseGone, nil

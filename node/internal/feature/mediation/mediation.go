@@ -10,7 +10,6 @@ import (
 	"github.com/fengqiao/fengqiao/node/api"
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/app"
-	"github.com/fengqiao/fengqiao/node/internal/core/agreements"
 	"github.com/fengqiao/fengqiao/node/internal/core/catalog"
 	"github.com/fengqiao/fengqiao/node/internal/core/lookup"
 	"github.com/fengqiao/fengqiao/node/internal/core/matter"
@@ -48,7 +47,7 @@ func New(a *app.App, reg *app.Registry) {
 		route.New(route.Route{Right: route.Matters, Method: route.Get, Path: "/mediations/:id/clauses", ID: "listModelClauses",
 			Summary: "The model clauses that fit a case"}, route.About(s.clauses)),
 	)
-	reg.Kind(records.KindMediation, view.KindRules{Next: nextSteps, MarkTitles: agreements.MarkTitles})
+	reg.Kind(records.KindMediation, view.KindRules{Next: nextSteps, MarkTable: "agreement_mark"})
 	reg.StepHook(app.StepHook{Compute: s.checkSignedSum})
 	reg.RecordSection(s.showConflicts)
 	reg.RecordSection(showCase)

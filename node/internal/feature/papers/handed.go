@@ -9,6 +9,7 @@ import (
 
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/core/lookup"
+	"github.com/fengqiao/fengqiao/node/internal/core/marks"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
 	"github.com/fengqiao/fengqiao/node/internal/lib/printing"
 	"github.com/fengqiao/fengqiao/node/internal/model/incident"
@@ -65,7 +66,7 @@ func (p *filler) listed(title string, h roster.Handed, at int64) []printing.Bloc
 func (p *filler) criedAbout(at int64) map[string]bool {
 	desk, cried := p.f.Record.Custodian, map[string]bool{}
 	note := func(alarm *domain.Record) error {
-		if alarm.Custodian == desk && records.AlarmReason(alarm) == records.ReasonDanger &&
+		if alarm.Custodian == desk && marks.AlarmReason(alarm) == records.ReasonDanger &&
 			alarm.CreatedAt <= at && records.AsOf(alarm, at).State != "cleared" {
 			cried[alarm.Text("source")] = true
 		}

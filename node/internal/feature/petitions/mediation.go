@@ -163,7 +163,7 @@ func (b *petitions) openCase(c policy.Caller, d *matter.Draft, r *domain.Record)
 	// The id is the same at every box, so that a step which is repeated after a seat has moved opens no second case.
 	sum := sha256.Sum256(fmt.Appendf(nil, "fengqiao/petition-mediation/1\x00%s/%d", r.ID, len(records.CasesOf(r))))
 	id, box := envelope.RecordID(sum[:16]), b.app.Commands.SystemCaller(r.Custodian)
-	opened, err := b.app.Commands.DraftCreate(box, id, records.KindMediation, "take_from", matter.Input{Fields: fields})
+	opened, err := b.app.Commands.DraftCreate(box, id, records.KindMediation, "take_from", matter.Input{Fields: fields, From: r.ID})
 	if err != nil {
 		return nil, err
 	}

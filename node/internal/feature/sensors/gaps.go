@@ -33,10 +33,8 @@ const (
 var (
 	keyGaps = []byte("log")
 
-	reasonDeaf = records.DeclareReason("sensors_deaf", "silent",
-		"现在收不到感知设备的信号", "The box cannot hear its sensors now")
-	reasonWasDeaf = records.DeclareReason("sensors_gap", "silent",
-		"有一段时间收不到设备信号和预警，请核对有没有漏报", "The box could hear no sensors or warnings for a time. Check for missed alarms")
+	reasonDeaf    = "sensors_deaf"
+	reasonWasDeaf = "sensors_gap"
 )
 
 // gap is a time in which nothing could be heard. Times are Unix ms.

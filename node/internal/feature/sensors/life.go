@@ -11,7 +11,6 @@ import (
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/core/health"
 	"github.com/fengqiao/fengqiao/node/internal/core/localdb"
-	"github.com/fengqiao/fengqiao/node/internal/core/records"
 	"github.com/fengqiao/fengqiao/node/internal/model/integration"
 )
 
@@ -23,8 +22,7 @@ var bucketLife = localdb.Cache("sensor_life")
 // emptyRun is how many messages in a row must hold no measurement before the device is named for it.
 const emptyRun = 3
 
-var reasonMaybeAlarm = records.DeclareReason("sensor_maybe_alarm", "sensor_fault",
-	"感知设备可能在报警，请立即核实", "A device may be raising an alarm. Check now")
+const reasonMaybeAlarm = "sensor_maybe_alarm"
 
 // life is what shows that a device works.
 type life struct {

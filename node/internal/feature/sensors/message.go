@@ -10,7 +10,6 @@ import (
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/core/jobs"
 	"github.com/fengqiao/fengqiao/node/internal/core/matter"
-	"github.com/fengqiao/fengqiao/node/internal/core/records"
 	"github.com/fengqiao/fengqiao/node/internal/core/route"
 	"github.com/fengqiao/fengqiao/node/internal/model/integration"
 )
@@ -82,8 +81,7 @@ func (b *Sensors) takeEntries(ctx context.Context, system *integration.System, e
 	return r.SignalOutcome, nil
 }
 
-var reasonLost = records.DeclareReason("signal_lost", "input_refused",
-	"有设备消息本机处理不了，请到设备平台核对有没有报警", "The box could not process a device's message. Check its platform for an alarm")
+const reasonLost = "signal_lost"
 
 // ringLost tells the desk, at most once in ten minutes, of a message on which the box itself has failed.
 func (b *Sensors) ringLost(ctx context.Context, s *integration.System) error {

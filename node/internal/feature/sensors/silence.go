@@ -8,7 +8,6 @@ import (
 
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/core/matter"
-	"github.com/fengqiao/fengqiao/node/internal/core/records"
 	"github.com/fengqiao/fengqiao/node/internal/model/integration"
 )
 
@@ -17,7 +16,7 @@ const (
 	pausesKept    = 7
 )
 
-var reasonPlatformSilent = records.DeclareReason("platform_silent", "silent", "多台感知设备都没有信号", "Several devices are silent")
+const reasonPlatformSilent = "platform_silent"
 
 // pace is how often a device reports while nothing is wrong. A device that speaks only when it fires never gets one.
 type pace struct {

@@ -14,7 +14,6 @@ import (
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/core/intake"
 	"github.com/fengqiao/fengqiao/node/internal/core/matter"
-	"github.com/fengqiao/fengqiao/node/internal/core/records"
 	"github.com/fengqiao/fengqiao/node/internal/lib/charset"
 	"github.com/fengqiao/fengqiao/node/internal/lib/warning"
 	"github.com/fengqiao/fengqiao/node/internal/model/integration"
@@ -22,8 +21,7 @@ import (
 
 // This file tells the desk what the box did not understand of an official warning.
 
-var reasonUnreadWarning = records.DeclareReason("warning_unread", matter.ReasonGraver,
-	"预警消息没有读懂，请向发布单位核实", "A warning was not understood. Ask its issuer")
+const reasonUnreadWarning = "warning_unread"
 
 // reportDoubts names the parts of a message that were not understood. The same doubt rings once for an event.
 func (b *storms) reportDoubts(ctx context.Context, m *arrival, r *domain.Record) error {

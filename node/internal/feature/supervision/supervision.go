@@ -29,7 +29,7 @@ const (
 	stepNote   = "note"
 )
 
-var answerTitle = records.LaterMarks[records.MarkCardAnswered]
+func answerTitle(v *view.Viewer) string { return v.Label("step_mark", records.MarkCardAnswered) }
 
 type service struct{ app *app.App }
 
@@ -112,7 +112,7 @@ func show(v *view.Viewer, f lookup.Found, out *api.Record) error {
 	banner.Step = stepAnswer
 	out.Pressed = append(out.Pressed, banner)
 	if mayAnswer(v, f.Def, f.Record) {
-		out.Actions = append(out.Actions, api.Action{Step: stepAnswer, Title: answerTitle.In(v.Lang), Effect: string(domain.Note),
+		out.Actions = append(out.Actions, api.Action{Step: stepAnswer, Title: answerTitle(v), Effect: string(domain.Note),
 			Allowed: true, Note: "required", NoteTitle: v.Say("进展、原因和下一步打算", "Progress, reasons and what comes next")})
 	}
 	return err
@@ -138,7 +138,7 @@ func (s *service) rows(_ context.Context, v *view.Viewer) (rows []view.InboxRow,
 		switch {
 		case owes(v, r) && mayAnswer(v, def, r):
 			row.Progress = v.Say("督办待答复", "A card awaits its answer")
-			row.Action = view.InboxAction{Title: answerTitle.In(v.Lang), Step: stepAnswer}
+			row.Action = view.InboxAction{Title: answerTitle(v), Step: stepAnswer}
 		case v.Now > due && (card.Actor.User == v.Caller.User || atDesk(v, r)):
 			row.Progress = v.Say("督办逾期未答复", "The answer to a card is overdue")
 		default:

@@ -25,7 +25,7 @@ var bucketTwins = localdb.Cache("ticket_twins") // the ids of the tickets that w
 
 const twinsWithin = 90 * records.Day
 
-var reasonTwin = records.DeclareReason("ticket_twice", "outer_added", "同一单号的工单收到两次，请核对", "A ticket was received twice. Check it")
+const reasonTwin = "ticket_twice"
 
 // rowNumber is a number that any two lists may share.
 var rowNumber = regexp.MustCompile(`^\d{1,5}$`)

@@ -136,7 +136,7 @@ func (b *Tickets) annotateTwins(v *view.Viewer, f lookup.Found, out *api.Record)
 		if !b.decidesTwins(v.Caller, f.Def, r) || len(twinsToMark(r, twins, mark)) == 0 {
 			return nil
 		}
-		return &api.NextStep{Step: mark, Title: records.LaterMarks[mark].In(v.Lang)}
+		return &api.NextStep{Step: mark, Title: v.Label("step_mark", mark)}
 	}
 	switch {
 	case twins.Answering != nil:

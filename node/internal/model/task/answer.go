@@ -53,8 +53,7 @@ const (
 )
 
 // ReasonUnapplied is the reason of the alarm for an answer that is only a note.
-var ReasonUnapplied = records.DeclareReason("unit_answer", "outer_added",
-	"承办单位有回复，需要值班室处理", "A unit has answered, and the desk has to act on it")
+const ReasonUnapplied = "unit_answer"
 
 // Caller returns who writes one part of an answer.
 func (in Answer) Caller(part string) policy.Caller {

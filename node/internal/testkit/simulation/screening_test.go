@@ -17,6 +17,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/core/intake"
 	"github.com/fengqiao/fengqiao/node/internal/core/lookup"
+	"github.com/fengqiao/fengqiao/node/internal/core/marks"
 	pipeline "github.com/fengqiao/fengqiao/node/internal/core/matter"
 	"github.com/fengqiao/fengqiao/node/internal/core/policy"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
@@ -160,7 +161,7 @@ func (q *probe) each(b *box, kind string, visit func(*domain.Record)) {
 
 func (q *probe) alarms(b *box) (n int) {
 	q.each(b, records.KindAlarm, func(r *domain.Record) {
-		if oneOf(records.AlarmReason(r), records.ReasonDanger, "emergency") {
+		if oneOf(marks.AlarmReason(r), records.ReasonDanger, "emergency") {
 			n++
 		}
 	})

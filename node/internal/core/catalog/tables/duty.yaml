@@ -70,6 +70,27 @@ tables:
       - {code: answer_waits, zh: 工单答复还没有送出，请查看“外部系统”, en: "Answers to tickets have not left, see Other systems"}
       - {code: no_receipt, zh: 移送的材料还没有回执, en: No receipt for a package}
       - {code: manual, zh: 人工告警, en: Raised by hand}
+      # Only the box gives the hidden reasons.
+      - {code: danger, zh: 可能有人遇险，请立即核实, en: Somebody may be in danger. Check now, hidden: true}
+      - {code: callout_telephone, zh: 召集的短信和电话没有发到，请到“应急调度”看名单并打电话,
+        en: "A call-out's messages do not get through. Telephone those named on Call-outs", hidden: true}
+      - {code: callout_reply, zh: 被召集的人有回复，请到“应急调度”查看, en: Somebody who was called has replied. Read it on Call-outs, hidden: true}
+      - {code: callout_stray, zh: 收到对不上召集或任务的短信，请到“应急调度”查看,
+        en: A text came that names no call-out or task. Read it on Call-outs, hidden: true}
+      - {code: conversion_refused, zh: 转办件未被受理，请另行安排, en: The successor turned the matter away. Decide what follows, hidden: true}
+      - {code: household_stays, zh: 危险区有住户不肯走或又回家了, en: "A household refuses to leave, or went back", hidden: true}
+      - {code: village_silent, zh: 转移通知没有人响应，请打电话, en: Nobody confirmed the order to evacuate. Call them, hidden: true}
+      - {code: late_tick, zh: 响应终止后又收到转移情况，请核对, en: News of the evacuation came after the end, hidden: true}
+      - {code: sensors_deaf, zh: 现在收不到感知设备的信号, en: The box cannot hear its sensors now, hidden: true}
+      - {code: sensors_gap, zh: 有一段时间收不到设备信号和预警，请核对有没有漏报,
+        en: The box could hear no sensors or warnings for a time. Check for missed alarms, hidden: true}
+      - {code: sensor_maybe_alarm, zh: 感知设备可能在报警，请立即核实, en: A device may be raising an alarm. Check now, hidden: true}
+      - {code: signal_lost, zh: 有设备消息本机处理不了，请到设备平台核对有没有报警,
+        en: "The box could not process a device's message. Check its platform for an alarm", hidden: true}
+      - {code: platform_silent, zh: 多台感知设备都没有信号, en: Several devices are silent, hidden: true}
+      - {code: warning_unread, zh: 预警消息没有读懂，请向发布单位核实, en: A warning was not understood. Ask its issuer, hidden: true}
+      - {code: ticket_twice, zh: 同一单号的工单收到两次，请核对, en: A ticket was received twice. Check it, hidden: true}
+      - {code: unit_answer, zh: 承办单位有回复，需要值班室处理, en: "A unit has answered, and the desk has to act on it", hidden: true}
   - id: alarm_clear_reason
     title: {zh: 解除原因, en: Reason to clear}
     codes:

@@ -128,7 +128,17 @@ tables:
       - {code: converted_from, zh: 由其转来, en: Converted from, hidden: true}
       - {code: converted_to, zh: 转办为, en: Converted to, hidden: true}
       - {code: warning, zh: 预警的事件, en: Warning about, hidden: true}
+      - {code: split_from, zh: 由其拆分, en: Split from, hidden: true}
+      - {code: split_to, zh: 拆分出, en: Split off, hidden: true}
       - {code: other, zh: 其他, en: Other}
+  - id: agreement_mark # what a step of a mediation case does to its agreement
+    title: {zh: 协议标记, en: Mark of an agreement}
+    codes:
+      - {code: correction_signed, zh: 更正后的协议已签字盖章, en: Corrected agreement signed and sealed}
+      - {code: correction_dropped, zh: 放弃更正稿, en: Draft of the correction dropped}
+      - {code: sign_again, zh: 新协议待签字, en: The new agreement awaits signatures}
+      - {code: payment, zh: 登记付款, en: Payment recorded}
+      - {code: balance, zh: 更新履行进度, en: Performance updated}
   - id: step_mark # what a note or a restatement stands for, where a kind has no step for it
     title: {zh: 标记, en: Mark}
     codes:
@@ -145,3 +155,28 @@ tables:
       - {code: on_wall, zh: 上墙, en: Shown on the wall}
       - {code: off_wall, zh: 撤下大屏, en: Taken off the wall}
       - {code: retention_kept, zh: 鉴定后继续保存, en: Kept after the review}
+      - {code: held, zh: 像是举报，先按保密处理, en: "Held, because it reads as an accusation"}
+      - {code: card_answered, zh: 答复督办, en: Answer the card}
+      - {code: review_overruled, zh: 改按上级的意见记载, en: "Replaced by the county's decision"}
+      - {code: warning_state, zh: 预警有变化, en: The warning changed}
+      - {code: warning_before, zh: 此前的预警内容, en: The warning until now}
+      - {code: urgency_merged, zh: 随并入的事项提高紧急程度, en: Urgency raised by a merged matter}
+      - {code: notable_opinion, zh: 乡贤意见, en: Opinion of a notable}
+      - {code: digest_released, zh: 审阅并共享摘要, en: Digest read and released}
+      - {code: wording, zh: 值班室转述, en: "The desk's wording"}
+      - {code: files_given, zh: 提供附件, en: Give the attachments}
+      - {code: remark, zh: 转办时的留言, en: Message with the conversion}
+      - {code: dossier_passed, zh: 卷宗评查, en: Dossier checked}
+      - {code: interim_answer, zh: 阶段性答复, en: Interim answer}
+      - {code: split_to, zh: 拆分诉求, en: Demand split off}
+      - {code: converted_alongside, zh: 转办，本件照常办理, en: "Converted, and still at work"}
+      - {code: joined_by, zh: 另有一件反映同一件事, en: Another matter is about the same}
+      - {code: conversion_ended, zh: 撤回转办, en: Conversion taken back}
+      - {code: successor_outcome, zh: 转办件的结果, en: Outcome of the successor}
+      - {code: ticket_twin, zh: 同一单号收到两次, en: Ticket received twice}
+      - {code: ticket_keeps, zh: 本件照常答复, en: Answer this one}
+      - {code: ticket_yields, zh: 由另一件答复, en: Let the other answer}
+      - {code: digest_withheld, zh: 不共享摘要, en: Digest withheld}
+      - {code: digest_title, zh: 修改摘要：案件名称, en: "Digest corrected: title"}
+      - {code: digest_facts, zh: 修改摘要：纠纷事实, en: "Digest corrected: facts"}
+      - {code: digest_terms, zh: 修改摘要：协议内容, en: "Digest corrected: terms"}

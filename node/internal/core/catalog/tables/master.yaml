@@ -33,6 +33,8 @@ tables:
       - {code: audit_admin, zh: 审计管理员, en: Audit administrator}
       - {code: technician, zh: 本机技术员, en: Technician at the terminal, hidden: true}
       - {code: box, zh: 本机自动, en: The box itself, hidden: true}
+      - {code: by_link, zh: 通过链接回复, en: By link, hidden: true}
+      - {code: by_text, zh: 通过短信回复, en: By text message, hidden: true}
   - id: account_reason
     title: {zh: 账号变更原因, en: Reason of the change}
     codes:
