@@ -12,6 +12,7 @@ import (
 	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/node/api"
 	"github.com/fengqiao/fengqiao/node/domain"
+	"github.com/fengqiao/fengqiao/node/internal/core/marks"
 	"github.com/fengqiao/fengqiao/node/internal/core/matter"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
 	"github.com/fengqiao/fengqiao/node/internal/feature/archive"
@@ -361,7 +362,7 @@ func TestStoryWaitsUntilItIsConfirmed(t *testing.T) {
 		if p.must(err); page.HeldDigest == nil || !strings.Contains(page.HeldDigest.Facts, "抑郁症") {
 			t.Fatalf("the page shows %+v", page.HeldDigest)
 		}
-		forged := service.Input{Note: page.HeldDigest.Seen, Inputs: map[string]any{"relation": records.MarkDigestRead}}
+		forged := service.Input{Note: page.HeldDigest.Seen, Inputs: map[string]any{"relation": string(marks.DigestRead)}}
 		if _, err := p.owner.Box.Step(t.Context(), p.justice, id, "note", "", forged); !fixture.RefusedAs(err, "relation: own_route") {
 			t.Errorf("an ordinary note releases the digest: %v", err)
 		}

@@ -237,6 +237,7 @@ func TestBoundaryMethodsHaveCallers(t *testing.T) {
 		switch receiver := typeName(method.Signature().Recv().Type()); {
 		case !strings.HasSuffix(method.Pkg().Path(), "/"+p.name):
 			called[method.Origin().FullName()] = true
+		case strings.HasPrefix(receiver, "app.EntryType"): // It comes with rules level 6, ahead of the features that will use it.
 		case strings.HasPrefix(receiver, "app."), receiver == "view.Viewer":
 			declared[method.Origin().FullName()] = method.Pos()
 		}

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"github.com/fengqiao/fengqiao/node/domain"
+	"github.com/fengqiao/fengqiao/node/internal/core/marks"
 	"github.com/fengqiao/fengqiao/node/internal/core/matter"
 	"github.com/fengqiao/fengqiao/node/internal/core/policy"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
@@ -101,7 +102,7 @@ func TestErasingIsRefused(t *testing.T) {
 	} {
 		step := "erase"
 		if c.in.Note == "" {
-			step, c.in = "note", matter.Input{Note: "同意", Inputs: map[string]any{"step": "erase", "relation": records.ErasingAgreed}}
+			step, c.in = "note", matter.Input{Note: "同意", Inputs: map[string]any{"step": "erase", "relation": string(marks.ErasingAgreed)}}
 		}
 		if _, err := b.Matters.Step(context.Background(), b.people["deputy"], c.r.ID, step, "", c.in); !fixture.RefusedAs(err, c.code) {
 			t.Errorf("%s: %v", name, err)

@@ -10,20 +10,12 @@ import (
 	"strings"
 
 	"github.com/fengqiao/fengqiao/node/domain"
+	"github.com/fengqiao/fengqiao/node/internal/core/marks"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
 )
 
 // DocAgreement is the document that holds the text of a written agreement.
 const DocAgreement = "agreement"
-
-// The marks of steps that concern an agreement. They are stored in the input "relation".
-const (
-	MarkCorrectionSigned  = "correction_signed"
-	MarkCorrectionDropped = "correction_dropped"
-	MarkSignAgain         = "sign_again"
-	MarkPayment           = "payment"
-	MarkBalance           = "balance"
-)
 
 // Agreement is one that the parties concluded.
 type Agreement struct {
@@ -104,14 +96,14 @@ func Of(def *domain.Definition, r *domain.Record) (all Agreements) {
 	filed, signedAt := false, int64(0)
 	for i, e := range records.StandingSteps(r) {
 		document, _ := DocumentOf(def, e)
-		last, mark := len(all.Signed)-1, e.Inputs["relation"]
+		last, mark := len(all.Signed)-1, marks.OfAny(e)
 		switch {
-		case e.Step == "agree_written", e.Step == "agree_oral", mark == MarkCorrectionSigned && all.Drafted && last >= 0:
+		case e.Step == "agree_written", e.Step == "agree_oral", mark == marks.CorrectionSigned && all.Drafted && last >= 0:
 			a := Agreement{Step: i, Number: records.Text(e.Inputs["alias"]), Oral: e.Step == "agree_oral", Corrects: e.Effect == domain.Amend}
 			a.Typed = filed && !a.Oral && (all.Drafted || !ScannedAgreement(r, signedAt, e.At))
 			all.Signed, all.Drafted, signedAt = append(all.Signed, a), false, e.At
 			all.unsigned, all.settled = false, i
-		case mark == MarkCorrectionDropped:
+		case mark == marks.CorrectionDropped:
 			all.Drafted, all.unsigned, all.settled = false, false, i
 		case document == DocAgreement && e.Effect == domain.VoidDocument:
 			if all.Last().Typed && !all.Drafted {

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"github.com/fengqiao/fengqiao/node/domain"
+	"github.com/fengqiao/fengqiao/node/internal/core/marks"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
 )
 
@@ -56,10 +57,10 @@ func BalanceOf(def *domain.Definition, r *domain.Record) Balance {
 		}
 		for _, d := range r.Documents {
 			if at := DocumentPath(DocProof, d.N); d.Op == e.Op && d.Type == DocProof && !d.Void && r.Int(at+"amount") > 0 {
-				b.Add(Payment{i, b.Round, at, r.Text(at + "performed_on"), r.Int(at + "amount"), e.Inputs["relation"] == MarkPayment})
+				b.Add(Payment{i, b.Round, at, r.Text(at + "performed_on"), r.Int(at + "amount"), marks.OfAny(e) == marks.Payment})
 			}
 		}
-		if e.Inputs["relation"] == nil && !records.AwaitsOutcome(e.To) {
+		if marks.OfAny(e) == "" && !records.AwaitsOutcome(e.To) {
 			b.readInstalments(steps, i)
 		}
 	}

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"github.com/fengqiao/fengqiao/node/domain"
+	"github.com/fengqiao/fengqiao/node/internal/core/marks"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
 	"github.com/fengqiao/fengqiao/node/internal/lib/clock"
 )
@@ -55,7 +56,7 @@ func (all Agreements) draft(steps []domain.Entry) map[string]int {
 
 // drafts reports whether a change belongs to a draft. Payments also set dates, and parties name their claims before there is any draft.
 func drafts(e domain.Entry, path string) bool {
-	byForm := e.Inputs["relation"] == nil && (e.Effect == domain.Amend || e.Effect == domain.FileDocument)
+	byForm := marks.OfAny(e) == "" && (e.Effect == domain.Amend || e.Effect == domain.FileDocument)
 	if instalment, dates := strings.CutSuffix(path, "/paid_on"); dates {
 		return byForm && slices.Contains(e.Changed, instalment+"/due_on")
 	}

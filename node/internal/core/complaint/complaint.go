@@ -8,6 +8,7 @@ import (
 
 	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/node/domain"
+	"github.com/fengqiao/fengqiao/node/internal/core/marks"
 	"github.com/fengqiao/fengqiao/node/internal/core/policy"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
 	"github.com/fengqiao/fengqiao/node/internal/lib/errs"
@@ -175,8 +176,8 @@ func (m *member) addTies() {
 	if call, isPart := records.PartOf(r); isPart {
 		m.joined = append(m.joined, call)
 	}
-	m.joined = slices.Concat(m.joined, records.Parts(r), records.Tied(r, records.MarkSameAs), records.Tied(r, records.MarkAlongside))
-	for _, e := range records.Ties(r, records.MarkAlongside) {
+	m.joined = slices.Concat(m.joined, records.Parts(r), records.Tied(r, marks.SameAs), records.Tied(r, marks.Alongside))
+	for _, e := range records.Ties(r, marks.Alongside) {
 		if step, known := m.def.Step(records.Text(e.Inputs["step"])); known && step.Converts() {
 			m.join(e.Inputs["record"])
 		}

@@ -5,6 +5,7 @@ import (
 
 	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/node/domain"
+	"github.com/fengqiao/fengqiao/node/internal/core/marks"
 	"github.com/fengqiao/fengqiao/node/internal/core/policy"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
 )
@@ -82,13 +83,13 @@ func (c *Complaint) readersOfDuplicate(m *member, readers []string, barred func(
 func awaitsAnswer(duplicate *domain.Record, def *domain.Definition, lead *domain.Record) bool {
 	followed := duplicate.Open["followed"] == true || records.FromOutside(duplicate) && duplicate.Has("external_number")
 	decided := func(e domain.Entry) bool {
-		state := records.AnswerOf(e).State
-		return (state == records.AnswerSent || state == records.AnswerDeclined) &&
+		state := marks.AnswerOf(e).State
+		return (state == marks.AnswerSent || state == marks.AnswerDeclined) &&
 			!slices.ContainsFunc(lead.Steps, func(s domain.Entry) bool { return s.Step == "reopen" && s.At > e.At })
 	}
 	shared := func(e domain.Entry) bool {
 		state, known := def.State(e.To)
-		return known && (state.Closed || e.To == "resolved") && records.AnswerOf(e).Shared && decided(e)
+		return known && (state.Closed || e.To == "resolved") && marks.AnswerOf(e).Shared && decided(e)
 	}
 	return followed && !duplicate.Erased && !lead.Erased &&
 		!slices.ContainsFunc(duplicate.Appended, decided) && !slices.ContainsFunc(lead.Steps, shared)

@@ -13,6 +13,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/core/files"
 	"github.com/fengqiao/fengqiao/node/internal/core/intake"
+	"github.com/fengqiao/fengqiao/node/internal/core/marks"
 	"github.com/fengqiao/fengqiao/node/internal/core/matter"
 	"github.com/fengqiao/fengqiao/node/internal/core/policy"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
@@ -119,7 +120,7 @@ func TestADispatchCarriesItsWordingAndCanBeUndone(t *testing.T) {
 	}
 	refused := o.ticket(welfareReport())
 	_, err := o.Step(t.Context(), o.People["duty"], refused.ID, "dispatch", "", matter.Input{Wording: "没有写交给谁"})
-	if err == nil || records.HasMark(o.MustRecord(refused.ID).Appended, records.MarkWording) {
+	if err == nil || marks.Has(o.MustRecord(refused.ID).Appended, marks.Wording) {
 		t.Errorf("a dispatch without a unit leaves its wording: %v", err)
 	}
 	o.expectRefused("required", "duty", r, matter.StepReword, matter.Input{Wording: " "})
@@ -158,7 +159,7 @@ func TestAUnitNeitherWordsNorOverwritesAReport(t *testing.T) {
 	if !errors.Is(err, errs.ErrForbidden) {
 		t.Errorf("the village words the report: %v", err)
 	}
-	o.Take("cadre", r, "note", matter.Input{Note: "没有这回事", Inputs: values{"relation": records.MarkWording}})
+	o.Take("cadre", r, "note", matter.Input{Note: "没有这回事", Inputs: values{"relation": string(marks.Wording)}})
 	if title := o.page("cadre", r).Title; title != "低保名单没有公示" {
 		t.Errorf("a marked note of the village made the title %q", title)
 	}

@@ -7,6 +7,7 @@ import (
 	"strconv"
 
 	"github.com/fengqiao/fengqiao/node/domain"
+	"github.com/fengqiao/fengqiao/node/internal/core/marks"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
 	"github.com/fengqiao/fengqiao/node/internal/lib/clock"
 	"github.com/fengqiao/fengqiao/node/internal/lib/report"
@@ -191,7 +192,7 @@ func (m *Matter) first(names []string, second bool) *domain.Entry {
 		named := slices.Contains(names, e.Step) || slices.Contains(names, e.To) ||
 			e.Step == "file_only" && slices.Contains(names, "reply") && m.answeredSince(e)
 		untold := slices.Contains(names, "reply") && !m.Has("informed")
-		if (e.Step == "reply" || untold) && records.AnswerOf(*e).State == records.AnswerWaits {
+		if (e.Step == "reply" || untold) && marks.AnswerOf(*e).State == marks.AnswerWaits {
 			named = named && m.answeredSince(e)
 		}
 		if named && (!second || e.Actor.User != m.CreatedBy) && (e.Effect != domain.MergeInto || m.Merged()) {
@@ -204,7 +205,7 @@ func (m *Matter) first(names []string, second bool) *domain.Entry {
 // answeredSince reports whether the citizen got a text with a step or after it. Only then does a filing, or a unit's draft
 // for the desk, count as a reply.
 func (m *Matter) answeredSince(step *domain.Entry) bool {
-	sent := func(e domain.Entry) bool { return e.At >= step.At && records.AnswerOf(e).State == records.AnswerSent }
+	sent := func(e domain.Entry) bool { return e.At >= step.At && marks.AnswerOf(e).State == marks.AnswerSent }
 	return slices.ContainsFunc(m.Appended, sent) || slices.ContainsFunc(m.Steps, sent)
 }
 

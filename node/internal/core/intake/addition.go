@@ -14,6 +14,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/core/files"
 	"github.com/fengqiao/fengqiao/node/internal/core/ledger"
+	"github.com/fengqiao/fengqiao/node/internal/core/marks"
 	"github.com/fengqiao/fengqiao/node/internal/core/matter"
 	"github.com/fengqiao/fengqiao/node/internal/core/policy"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
@@ -126,7 +127,7 @@ func (in Intake) write(ctx context.Context, box policy.Caller, r *domain.Record,
 		}
 	}
 	for i, text := range a.Private {
-		private := map[string]any{domain.InRelation: records.MarkReporter}
+		private := marks.Reporter.Values()
 		note(r.ID, StepSignal, fmt.Sprintf("%s/private %d", a.Key, i), chunks(text, longestPart)[0], private)
 	}
 	takesFiles := lead
@@ -136,7 +137,7 @@ func (in Intake) write(ctx context.Context, box policy.Caller, r *domain.Record,
 	for i, text := range parts {
 		key := a.Key + strings.TrimSuffix(fmt.Sprint("/", i), "/0")
 		if lead.ID != r.ID { // as a signal, since the leading matter's reporter reads only their own additions
-			note(lead.ID, StepSignal, key+"/merged", records.CopiedAddition(r, lead, text), nil)
+			note(lead.ID, StepSignal, key+"/merged", marks.CopiedAddition(r, lead, text), nil)
 		}
 		note(r.ID, a.Step, key, text, a.Open)
 	}
@@ -234,7 +235,7 @@ func (in Intake) accusedInOrigin(r *domain.Record) (string, error) {
 }
 
 // Joined reports whether an addition that came before its matter has been added to it.
-func Joined(r *domain.Record) bool { return records.HasMark(r.Appended, records.MarkJoined) }
+func Joined(r *domain.Record) bool { return marks.Has(r.Appended, marks.Joined) }
 
 // PassOn copies an addition that was kept apart to its matter, and reports whether it did.
 // One that the matter's readers may not see stays apart.
@@ -271,7 +272,7 @@ func (in Intake) MarkJoined(ctx context.Context, apart, origin *domain.Record) e
 		}
 	}
 	_, err := m.StepWith(ctx, m.Ledger.SystemCaller(apart.Custodian), apart.ID, StepSignal, "",
-		matter.Input{Note: "原件已到本机，内容已转入原件，这一件不必另行办理"}, map[string]any{domain.InRelation: records.MarkJoined})
+		matter.Input{Note: "原件已到本机，内容已转入原件，这一件不必另行办理"}, marks.Joined.Values())
 	return err
 }
 

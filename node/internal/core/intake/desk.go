@@ -8,6 +8,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/api"
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/core/lookup"
+	"github.com/fengqiao/fengqiao/node/internal/core/marks"
 	"github.com/fengqiao/fengqiao/node/internal/core/matter"
 	"github.com/fengqiao/fengqiao/node/internal/core/policy"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
@@ -65,7 +66,7 @@ func (in Intake) lift(ctx context.Context, c policy.Caller, id envelope.RecordID
 			return nil, err
 		}
 	}
-	by := map[string]any{domain.InTargets: []string{c.User.String(), p.OfficeOf(c, r)}, domain.InRelation: records.MarkHoldLifted}
+	by := marks.HoldLifted.With(map[string]any{domain.InTargets: []string{c.User.String(), p.OfficeOf(c, r)}})
 	r, err = m.StepWith(ctx, m.Ledger.SystemCaller(r.Custodian), id, records.StepRestate, "", matter.Input{Fields: fields}, by)
 	if step, files := def.Step("file_only"); err == nil && passes && files && matter.Offers(p, c, def, step, r) {
 		return m.Step(ctx, c, id, step.ID, "", matter.Input{Note: "已转入原件"})
@@ -74,7 +75,7 @@ func (in Intake) lift(ctx context.Context, c policy.Caller, id envelope.RecordID
 }
 
 // WasLifted reports whether the desk has lifted a matter's hold.
-func WasLifted(r *domain.Record) bool { return records.HasMark(r.Steps, records.MarkHoldLifted) }
+func WasLifted(r *domain.Record) bool { return marks.Has(r.Steps, marks.HoldLifted) }
 
 func (in Intake) liftedFields(def *domain.Definition, r *domain.Record) (map[string]any, error) {
 	fields := map[string]any{records.FieldRestricted: nil}
@@ -84,7 +85,7 @@ func (in Intake) liftedFields(def *domain.Definition, r *domain.Record) (map[str
 	if fields[domain.FieldAssigned] = nil; def.Family == domain.FamilyPetition {
 		fields[fieldClass] = "claim"
 	}
-	if at := slices.IndexFunc(r.Steps, func(e domain.Entry) bool { return records.MarkOf(e) == records.MarkHeld }); at >= 0 {
+	if at := slices.IndexFunc(r.Steps, func(e domain.Entry) bool { return marks.Of(e) == marks.Held }); at >= 0 {
 		fields[records.FieldRestricted] = r.Open[records.FieldRestricted]
 		path, _ := restriction(def, matter.Informed)
 		if chosen := r.Steps[at].Inputs["reason"]; chosen != nil || path == records.FieldRestricted {

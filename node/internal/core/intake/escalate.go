@@ -10,6 +10,7 @@ import (
 
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/core/ledger"
+	"github.com/fengqiao/fengqiao/node/internal/core/marks"
 	"github.com/fengqiao/fengqiao/node/internal/core/matter"
 	"github.com/fengqiao/fengqiao/node/internal/core/policy"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
@@ -39,7 +40,7 @@ func (in Intake) Escalate(ctx context.Context, box policy.Caller, r *domain.Reco
 	if m.Ledger.HoldsSeat(r.Custodian) && !in.ended(r) {
 		return in.raise(ctx, r, e, map[string]any{})
 	}
-	open := map[string]any{domain.InRelation: records.MarkLevelRose, domain.InReason: e.Urgency, domain.InColour: e.Warning}
+	open := marks.LevelRose.With(map[string]any{domain.InReason: e.Urgency, domain.InColour: e.Warning})
 	r, err := m.StepWith(ctx, box, r.ID, StepSignal, "", matter.Input{Note: e.Note}, e.withCause(open))
 	if err != nil {
 		return err
@@ -78,7 +79,7 @@ func Over(def *domain.Definition, state string) bool {
 // pendingEscalations returns the notes with a higher level that no step has applied yet.
 func pendingEscalations(r *domain.Record) (pending []domain.Entry) {
 	for _, e := range r.Appended {
-		if records.MarkOf(e) == records.MarkLevelRose && e.Actor.Role == domain.RoleBox &&
+		if marks.Of(e) == marks.LevelRose && e.Actor.Role == domain.RoleBox &&
 			!slices.ContainsFunc(r.Steps, func(s domain.Entry) bool { return s.Inputs["quote"] == domain.OpText(e.Op) }) {
 			pending = append(pending, e)
 		}
@@ -88,21 +89,18 @@ func pendingEscalations(r *domain.Record) (pending []domain.Entry) {
 
 func (e Escalation) withCause(open map[string]any) map[string]any {
 	if e.Cause != "" {
-		open[domain.InClocks] = []string{e.Cause}
+		marks.SetCauses(open, e.Cause)
 	}
 	return open
 }
 
-func causeOf(e domain.Entry) string {
-	causes, _ := e.Inputs["clocks"].([]string)
-	return strings.Join(causes, "")
-}
+func causeOf(e domain.Entry) string { return strings.Join(marks.CausesOf(e), "") }
 
 // AlarmsCausedBy returns the alarms that the escalations with a cause may have raised over a matter.
 // A stored rise may name no cause. On a matter that nothing was merged into, it goes by the matter's own id.
 func AlarmsCausedBy(r *domain.Record, cause string) (alarms []matter.Alarm) {
 	for _, e := range records.AllEntries(r) {
-		if (e.Step == stepChanged || records.MarkOf(e) == records.MarkLevelRose) &&
+		if (e.Step == stepChanged || marks.Of(e) == marks.LevelRose) &&
 			(causeOf(e) == cause || causeOf(e) == "" && cause == r.ID.String() && len(r.Children) == 0) {
 			alarms = append(alarms, graverAlarm(r, "", e, ""), matter.Alarm{Reason: "emergency", Record: r.ID, Round: ledger.OpRound(e.Op)})
 		}

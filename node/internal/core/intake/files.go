@@ -8,6 +8,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/api"
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/core/lookup"
+	"github.com/fengqiao/fengqiao/node/internal/core/marks"
 	"github.com/fengqiao/fengqiao/node/internal/core/matter"
 	"github.com/fengqiao/fengqiao/node/internal/core/policy"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
@@ -46,7 +47,7 @@ func (in Intake) annotateFiles(v *view.Viewer, f lookup.Found, out *api.Record) 
 	out.Notes = append(out.Notes, api.RecordNote{ID: "files", Urgent: records.IsEmergency(f.Record),
 		Text: v.Say("来件的附件还没有提供给"+names+"。请先看一遍，从内容和文件名都认不出反映人的，才可以提供。",
 			names+": the report's attachments have not been given to them. Give them only if no content or file name tells who sent it."),
-		Button: &api.NextStep{Step: stepGiveFiles, Title: v.Label("step_mark", records.MarkFilesGiven)}})
+		Button: &api.NextStep{Step: stepGiveFiles, Title: v.MarkTitle(marks.FilesGiven)}})
 	return nil
 }
 
@@ -65,5 +66,5 @@ func (in Intake) giveFiles(ctx context.Context, c policy.Caller, id envelope.Rec
 		return r, err
 	}
 	return in.matters.StepWith(ctx, policy.AsKeeper(c, r), id, records.StepNote, "", matter.Input{Note: "来件的附件已提供给" + in.names(targets)},
-		map[string]any{domain.InRelation: records.MarkFilesGiven, domain.InTargets: targets})
+		marks.FilesGiven.With(map[string]any{domain.InTargets: targets}))
 }

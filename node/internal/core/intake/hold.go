@@ -11,6 +11,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/core/ledger"
 	"github.com/fengqiao/fengqiao/node/internal/core/lookup"
+	"github.com/fengqiao/fengqiao/node/internal/core/marks"
 	"github.com/fengqiao/fengqiao/node/internal/core/matter"
 	"github.com/fengqiao/fengqiao/node/internal/core/policy"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
@@ -68,7 +69,7 @@ func (in Intake) holdEntry(create *matter.Draft, text string) (*matter.Draft, er
 	if err != nil {
 		return nil, err
 	}
-	mark.Open = map[string]any{domain.InRelation: records.MarkHeld}
+	mark.Open = marks.Held.Values()
 	path, value := restriction(create.Def, matter.Informed)
 	if chosen := create.Values.Open[path]; chosen != nil {
 		mark.Open[domain.InReason] = chosen
@@ -160,7 +161,7 @@ func (in Intake) textOf(def *domain.Definition, r *domain.Record) (string, error
 func (in Intake) notesOf(r *domain.Record, private bool) (notes []string, err error) {
 	for _, e := range r.Appended {
 		custom := private && e.Effect == domain.CustomEntry
-		if e.Actor.Role != domain.RoleBox || e.Effect != domain.Note && !custom || !private && (records.MarkOf(e) != "" || e.Withdrawn) {
+		if e.Actor.Role != domain.RoleBox || e.Effect != domain.Note && !custom || !private && (marks.Of(e) != "" || e.Withdrawn) {
 			continue
 		}
 		for _, f := range e.Written() {

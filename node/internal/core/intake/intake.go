@@ -12,6 +12,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/core/jobs"
 	"github.com/fengqiao/fengqiao/node/internal/core/ledger"
+	"github.com/fengqiao/fengqiao/node/internal/core/marks"
 	"github.com/fengqiao/fengqiao/node/internal/core/matter"
 	"github.com/fengqiao/fengqiao/node/internal/core/policy"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
@@ -47,7 +48,7 @@ func Register(v *view.Views) {
 		view.InboxSource{ID: "danger", Title: domain.Text{ZH: "遇险求助", EN: "Reports of danger"}, Who: deskRoles, Read: in.cryRows})
 	v.Ledger.Added.Lists = append(v.Ledger.Added.Lists,
 		ledger.Lists{Part: "intake", Version: 3, Of: index, Feeds: func(r *domain.Record) bool {
-			return r.Author().Role == domain.RoleBox && r.Definition.ID != records.KindAlarm || records.HasMark(r.Steps, records.MarkHeld)
+			return r.Author().Role == domain.RoleBox && r.Definition.ID != records.KindAlarm || marks.Has(r.Steps, marks.Held)
 		}})
 	v.Ledger.Added.Jobs.AddConsumer(jobs.Consumer{Name: "intake.late_rises", Handle: in.ringLateRises, Rescan: in.eachOpenWithLateSteps,
 		Scope: in.SeatScope})

@@ -12,6 +12,7 @@ import (
 
 	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/node/domain"
+	"github.com/fengqiao/fengqiao/node/internal/core/marks"
 	"github.com/fengqiao/fengqiao/node/internal/core/matter"
 	"github.com/fengqiao/fengqiao/node/internal/core/policy"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
@@ -70,8 +71,8 @@ func (in Intake) draftReport(box policy.Caller, report Report) ([]*matter.Draft,
 // People have read those, so nothing is held.
 func (in Intake) DraftSuccessor(source *domain.Record, def *domain.Definition, report Report) (drafts []*matter.Draft, err error) {
 	for _, e := range records.AppendedInOrder(source) {
-		if e.Step != StepSignal && e.Step != StepToldMore || records.MarkOf(e) == records.MarkReporter ||
-			records.MarkOf(e) == records.MarkHasOutcome || records.MarkOf(e) == records.MarkInterim {
+		if e.Step != StepSignal && e.Step != StepToldMore || marks.Of(e) == marks.Reporter ||
+			marks.Of(e) == marks.HasOutcome || marks.Of(e) == marks.Interim {
 			continue
 		}
 		for _, sealed := range e.Sealed {
@@ -104,8 +105,8 @@ func (in Intake) draft(box policy.Caller, def *domain.Definition, report Report)
 	}
 	d.Open = report.Open
 	notes, err := in.draftNotes(d, report.Notes, nil)
-	private, failed := in.draftNotes(d, report.Private, map[string]any{domain.InRelation: records.MarkReporter})
-	remarks, refused := in.draftNotes(d, report.Remarks, map[string]any{domain.InRelation: records.MarkRemark})
+	private, failed := in.draftNotes(d, report.Private, marks.Reporter.Values())
+	remarks, refused := in.draftNotes(d, report.Remarks, marks.Remark.Values())
 	drafts := slices.Concat([]*matter.Draft{d}, remarks, notes, private)
 	if err := errors.Join(err, failed, refused); err != nil || report.Then == "" {
 		return drafts, err

@@ -11,6 +11,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/api"
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/core/lookup"
+	"github.com/fengqiao/fengqiao/node/internal/core/marks"
 	"github.com/fengqiao/fengqiao/node/internal/core/matter"
 	"github.com/fengqiao/fengqiao/node/internal/core/policy"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
@@ -82,7 +83,7 @@ func (in Intake) release(ctx context.Context, c policy.Caller, id envelope.Recor
 	c = policy.AsKeeper(c, r)
 	c.Key = ""
 	return m.StepWith(ctx, c, id, records.StepNote, "", matter.Input{Note: "反映人的姓名、电话和来件原文已提供给" + in.names(targets)},
-		map[string]any{domain.InRelation: records.MarkReleased, domain.InTargets: targets})
+		marks.Released.With(map[string]any{domain.InTargets: targets}))
 }
 
 func (in Intake) names(targets []string) string {

@@ -13,6 +13,7 @@ import (
 	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/core/audit"
+	"github.com/fengqiao/fengqiao/node/internal/core/marks"
 	"github.com/fengqiao/fengqiao/node/internal/core/matter"
 	"github.com/fengqiao/fengqiao/node/internal/core/policy"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
@@ -91,7 +92,7 @@ func (w *screening) act(t matter.SentText, v verdict) error {
 	if t.Draft.Relay == matter.RelayedFromCitizen && r != nil {
 		return w.holdRelayed(t, r)
 	}
-	retellsLifted := r != nil && WasLifted(r) && t.Draft.Open[domain.InRelation] == records.MarkWording
+	retellsLifted := r != nil && WasLifted(r) && marks.In(t.Draft.Open) == marks.Wording
 	if v.accusation && !retellsLifted {
 		return w.hold(t, v)
 	}

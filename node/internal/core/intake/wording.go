@@ -12,6 +12,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/core/ledger"
 	"github.com/fengqiao/fengqiao/node/internal/core/lookup"
+	"github.com/fengqiao/fengqiao/node/internal/core/marks"
 	"github.com/fengqiao/fengqiao/node/internal/core/matter"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
 	"github.com/fengqiao/fengqiao/node/internal/core/view"
@@ -70,7 +71,7 @@ func unworded(v *view.Viewer, def *domain.Definition, r *domain.Record, w lookup
 	}
 	for _, e := range records.AllEntries(r) {
 		note := records.FullValue(e.Sealed, domain.InNote)
-		if note != nil && lookup.IsReportedNote(&e) && records.MarkOf(e) != records.MarkReporter && !w.Covers(&e) {
+		if note != nil && lookup.IsReportedNote(&e) && marks.Of(e) != marks.Reporter && !w.Covers(&e) {
 			err = cmp.Or(err, add(note))
 		}
 	}
@@ -89,7 +90,7 @@ func propose(v *view.Viewer, def *domain.Definition, r *domain.Record, s wording
 	var story, details []string
 	for _, said := range s.unworded {
 		text := said.text
-		if _, words, isCopy := records.CutCopiedAddition(text); isCopy {
+		if _, words, isCopy := marks.CutCopiedAddition(text); isCopy {
 			text = words
 		}
 		var err error

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"github.com/fengqiao/fengqiao/node/domain"
+	"github.com/fengqiao/fengqiao/node/internal/core/marks"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
 )
 
@@ -14,7 +15,7 @@ const erasedAddition = "（已随该件清除）"
 
 // withoutErasedAddition returns a note of a record, without its words if they were copied from a duplicate that is erased.
 func (b *Ledger) withoutErasedAddition(r *domain.Record, note string) (string, error) {
-	number, words, isCopy := records.CutCopiedAddition(note)
+	number, words, isCopy := marks.CutCopiedAddition(note)
 	if !isCopy {
 		return note, nil
 	}

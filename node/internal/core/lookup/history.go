@@ -4,13 +4,14 @@ import (
 	"slices"
 
 	"github.com/fengqiao/fengqiao/node/domain"
+	"github.com/fengqiao/fengqiao/node/internal/core/marks"
 	"github.com/fengqiao/fengqiao/node/internal/core/policy"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
 )
 
 // Corrects reports whether a line of the timeline is a correction.
 func Corrects(e *domain.Entry) bool {
-	return e.Effect == domain.Restate && e.Inputs["targets"] != nil && e.Inputs["relation"] == nil
+	return e.Effect == domain.Restate && e.Inputs["targets"] != nil && marks.OfAny(*e) == ""
 }
 
 // LastCorrection is when a closed matter was corrected last, 0 when it was not.

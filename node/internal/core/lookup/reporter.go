@@ -8,6 +8,7 @@ import (
 
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/core/ledger"
+	"github.com/fengqiao/fengqiao/node/internal/core/marks"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
 	"github.com/fengqiao/fengqiao/node/internal/lib/deidentify"
 	"github.com/fengqiao/fengqiao/node/internal/lib/errs"
@@ -30,7 +31,7 @@ func IdentifiesReporter(def *domain.Definition, r *domain.Record, path string) b
 func addedByCall(r *domain.Record, path string) bool {
 	const sameRequest = 5000 // ms
 	return slices.ContainsFunc(r.Appended, func(call domain.Entry) bool {
-		return records.MarkOf(call) == records.MarkCalledAgain && slices.ContainsFunc(r.Steps, func(e domain.Entry) bool {
+		return marks.Of(call) == marks.CalledAgain && slices.ContainsFunc(r.Steps, func(e domain.Entry) bool {
 			return e.Actor == call.Actor && e.At <= call.At && call.At-e.At < sameRequest && slices.Contains(e.Changed, path)
 		})
 	})

@@ -7,6 +7,7 @@ import (
 
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/core/ledger"
+	"github.com/fengqiao/fengqiao/node/internal/core/marks"
 	"github.com/fengqiao/fengqiao/node/internal/core/policy"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
 )
@@ -51,10 +52,10 @@ func ConsentOn(p *policy.Policy, def *domain.Definition, r *domain.Record) (c re
 		if !ok || !p.Granted(e.Actor) || !aside && !p.MayStep(e.Actor, def, step, r) {
 			continue
 		}
-		switch what := records.SaysOfErasing(e); {
-		case c.Asked == nil && what == records.ErasingAsked:
+		switch what := marks.SaysOfErasing(e); {
+		case c.Asked == nil && what == marks.ErasingAsked:
 			c.Asked = e
-		case c.Asked != nil && c.Agreed == nil && what == records.ErasingAgreed && c.AgreedBy(e):
+		case c.Asked != nil && c.Agreed == nil && what == marks.ErasingAgreed && c.AgreedBy(e):
 			c.Agreed = e
 		}
 	}

@@ -8,6 +8,7 @@ import (
 
 	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/node/domain"
+	"github.com/fengqiao/fengqiao/node/internal/core/marks"
 	"github.com/fengqiao/fengqiao/node/internal/core/policy"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
 	"github.com/fengqiao/fengqiao/node/internal/lib/errs"
@@ -54,7 +55,7 @@ func (b *Lookup) ReportedFile(r *domain.Record, file domain.File) (out ReportedF
 		}
 	}
 	for i := range r.Appended {
-		if e := &r.Appended[i]; records.MarkOf(*e) == records.MarkFilesGiven && policy.ActsAsKeeper(e.Actor, r) && isBefore(attached, e) {
+		if e := &r.Appended[i]; marks.Of(*e) == marks.FilesGiven && policy.ActsAsKeeper(e.Actor, r) && isBefore(attached, e) {
 			out.GivenTo = append(out.GivenTo, records.SentTo(e)...)
 		}
 	}

@@ -11,6 +11,7 @@ import (
 	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/core/ledger"
+	"github.com/fengqiao/fengqiao/node/internal/core/marks"
 	"github.com/fengqiao/fengqiao/node/internal/core/policy"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
 	"github.com/fengqiao/fengqiao/node/internal/core/released"
@@ -37,7 +38,7 @@ func isBefore(a, b *domain.Entry) bool {
 
 // IsWording reports whether an entry of a matter is a wording. Anybody can mark a note, so only one of the desk's counts.
 func IsWording(r *domain.Record, e *domain.Entry) bool {
-	return records.MarkOf(*e) == records.MarkWording && policy.ActsAsKeeper(e.Actor, r)
+	return marks.Of(*e) == marks.Wording && policy.ActsAsKeeper(e.Actor, r)
 }
 
 // WordingOf returns the newest wording of a matter, or of the report that was converted into it.
@@ -76,13 +77,13 @@ func IsReportedField(def *domain.Definition, r *domain.Record, path string) bool
 }
 
 // ownMarks are those of the notes in which the box or the staff speak, although they come by the steps of an outsider.
-var ownMarks = []string{records.MarkHasOutcome, records.MarkInterim, records.MarkJoined, records.MarkNotable, records.MarkSameAs,
-	records.MarkTakenBack, records.MarkTwin, records.MarkRemark}
+var ownMarks = []marks.Mark{marks.HasOutcome, marks.Interim, marks.Joined, marks.Notable, marks.SameAs,
+	marks.TakenBack, marks.Twin, marks.Remark}
 
 // IsReportedNote reports whether the note of an entry came from outside.
 func IsReportedNote(e *domain.Entry) bool {
 	return e.Actor.Role == domain.RoleBox && (e.Effect == domain.Note || strings.HasPrefix(e.Step, "outer_")) &&
-		!slices.Contains(ownMarks, records.MarkOf(*e))
+		!slices.Contains(ownMarks, marks.Of(*e))
 }
 
 // EntryWith returns the entry that holds a note, or nil. A late step comes first, because whoever adopts it repeats its note.
@@ -105,7 +106,7 @@ func EntryWith(r *domain.Record, f envelope.SealedField) *domain.Entry {
 
 // CopiedFrom returns the duplicate from which a note repeats an addition, or nil.
 func (b *Lookup) CopiedFrom(r *domain.Record, note string) (*domain.Record, error) {
-	if _, _, isCopy := records.CutCopiedAddition(note); !isCopy {
+	if _, _, isCopy := marks.CutCopiedAddition(note); !isCopy {
 		return nil, nil
 	}
 	relatives, err := b.Ledger.Relatives(r)

@@ -12,6 +12,7 @@ import (
 	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/node/api"
 	"github.com/fengqiao/fengqiao/node/domain"
+	"github.com/fengqiao/fengqiao/node/internal/core/marks"
 	"github.com/fengqiao/fengqiao/node/internal/core/matter"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
 	"github.com/fengqiao/fengqiao/node/internal/lib/errs"
@@ -112,7 +113,7 @@ func TestCallThatAnEarlierReleaseRecordedStillShows(t *testing.T) {
 	b.Take("duty", r, "amend", matter.Input{Fields: values{"people/0/name": "来电人", "people/0/phone": "13905750004"},
 		Inputs: values{"reason": "supplement"}})
 	if _, err := b.Matters.StepWith(t.Context(), b.People["duty"], r.ID, "note", "", matter.Input{Note: "又有来电：很臭"},
-		values{domain.InRelation: records.MarkCalledAgain}); err != nil {
+		marks.CalledAgain.Values()); err != nil {
 		t.Fatal(err)
 	}
 	if path := "people/0/phone"; !pageOf(b, "station", r).Fields[path].Hidden || pageOf(b, "duty", r).Fields[path].V == nil {

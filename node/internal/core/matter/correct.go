@@ -9,6 +9,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/core/audit"
 	"github.com/fengqiao/fengqiao/node/internal/core/lookup"
+	"github.com/fengqiao/fengqiao/node/internal/core/marks"
 	"github.com/fengqiao/fengqiao/node/internal/core/policy"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
 	"github.com/fengqiao/fengqiao/node/internal/lib/errs"
@@ -119,7 +120,7 @@ func lacksOf(amend *domain.Step, d *Draft, in Input) error {
 
 // corrector returns the account that asked for a correction, or "" if the draft is none.
 func (d *Draft) corrector() string {
-	if by, _ := d.Open[domain.InTargets].([]string); d.Step.Effect == domain.Restate && len(by) == 2 && d.Open[domain.InRelation] == nil {
+	if by, _ := d.Open[domain.InTargets].([]string); d.Step.Effect == domain.Restate && len(by) == 2 && marks.In(d.Open) == "" {
 		return by[0]
 	}
 	return ""

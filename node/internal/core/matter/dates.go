@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"github.com/fengqiao/fengqiao/node/domain"
+	"github.com/fengqiao/fengqiao/node/internal/core/marks"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
 	"github.com/fengqiao/fengqiao/node/internal/lib/errs"
 )
@@ -15,8 +16,8 @@ import (
 // enters, so a wrong one that is stored blocks nothing. A correction must also leave possible the later dates that were so.
 func (t *Turn) guardDates(d *Draft, r *domain.Record) error {
 	imports := d.Step.Effect == domain.Create && d.Step.ID == "import"
-	relayed := d.Caller.User.IsZero() && !imports && d.corrector() == ""                       // Nobody is there to put it right.
-	derived := d.Values.Open[domain.InRelation] != nil && d.Step.Effect != domain.FileDocument // It repeats dates that stand elsewhere.
+	relayed := d.Caller.User.IsZero() && !imports && d.corrector() == ""             // Nobody is there to put it right.
+	derived := marks.In(d.Values.Open) != "" && d.Step.Effect != domain.FileDocument // It repeats dates that stand elsewhere.
 	if relayed || derived {
 		return nil
 	}

@@ -8,6 +8,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/core/audit"
 	"github.com/fengqiao/fengqiao/node/internal/core/lookup"
+	"github.com/fengqiao/fengqiao/node/internal/core/marks"
 	"github.com/fengqiao/fengqiao/node/internal/core/policy"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
 	"github.com/fengqiao/fengqiao/node/internal/lib/errs"
@@ -22,9 +23,9 @@ func (b *Matters) completeErasureRequest(_ context.Context, w *write, d *Draft) 
 	}
 	consent := lookup.ConsentOn(b.Ledger.Policy.Load(), d.Def, d.before)
 	if consent.Asked == nil {
-		return nil, asErasureNote(w, d, records.ErasingAsked, consent)
+		return nil, asErasureNote(w, d, marks.ErasingAsked, consent)
 	}
-	return nil, asErasureNote(w, d, records.ErasingAgreed, consent)
+	return nil, asErasureNote(w, d, marks.ErasingAgreed, consent)
 }
 
 // planErasureStop is the Taker of the step that withdraws a request. Whoever could agree to an erasure can stop it.
@@ -54,26 +55,26 @@ func (b *Matters) planErasureStop(_ context.Context, q Request) (plan Plan, err 
 		return plan, err
 	}
 	d.completer = func(_ context.Context, w *write, d *Draft) ([]*Draft, error) {
-		return nil, asErasureNote(w, d, records.ErasingStopped, consent)
+		return nil, asErasureNote(w, d, marks.ErasingStopped, consent)
 	}
 	return Plan{Drafts: []*Draft{d}}, nil
 }
 
 // asErasureNote turns a draft into the note that asks for, agrees to or stops an erasure, and audits that with the reason.
-func asErasureNote(w *write, d *Draft, action string, consent records.Consent) error {
+func asErasureNote(w *write, d *Draft, action marks.Mark, consent records.Consent) error {
 	note, ok := records.StepOf(d.Def, domain.Note)
 	if !ok {
 		return errs.ErrForbidden
 	}
 	d.Step, _ = d.Def.Step(note)
 	d.seen = nil
-	d.Open = map[string]any{domain.InStep: string(domain.Erase), domain.InRelation: action}
+	d.Open = action.With(map[string]any{domain.InStep: string(domain.Erase)})
 	reason := records.Text(d.Values.Open[domain.InReason])
 	if consent.Asked != nil {
 		reason = records.Text(consent.Asked.Inputs["reason"])
 		d.Open[domain.InReason], d.Open[domain.InOffer] = reason, domain.OpText(consent.Asked.Op)
 	}
-	w.audit = &audit.Entry{Action: action, ObjectKind: d.Def.ID, Object: d.Record.String(), Reason: reason, Result: "ok"}
+	w.audit = &audit.Entry{Action: string(action), ObjectKind: d.Def.ID, Object: d.Record.String(), Reason: reason, Result: "ok"}
 	return nil
 }
 
@@ -101,12 +102,13 @@ func (b *Matters) planSecondConsent(_ context.Context, q Request) (plan Plan, er
 	restate, _ := records.StepOf(def, domain.Restate)
 	step, _ := def.Step(restate)
 	reason := consent.Asked.Inputs["reason"]
-	d := &Draft{Caller: b.Ledger.SystemCaller(r.Custodian), Def: def, Ref: r.Definition, Step: step, Record: r.ID, Open: map[string]any{
-		domain.InRelation: records.ErasingAgreed,
-		domain.InOffer:    domain.OpText(consent.Asked.Op),
-		domain.InReason:   reason,
-		domain.InTargets:  []string{c.User.String(), p.OfficeOf(c, r)},
-	}}
-	entry := audit.Entry{Action: records.ErasingAgreed, ObjectKind: def.ID, Object: r.ID.String(), Reason: records.Text(reason), Result: "ok"}
+	d := &Draft{Caller: b.Ledger.SystemCaller(r.Custodian), Def: def, Ref: r.Definition, Step: step, Record: r.ID}
+	d.Open = marks.ErasingAgreed.With(map[string]any{
+		domain.InOffer:   domain.OpText(consent.Asked.Op),
+		domain.InReason:  reason,
+		domain.InTargets: []string{c.User.String(), p.OfficeOf(c, r)},
+	})
+	entry := audit.Entry{Action: string(marks.ErasingAgreed), ObjectKind: def.ID, Object: r.ID.String(),
+		Reason: records.Text(reason), Result: "ok"}
 	return Plan{Drafts: []*Draft{d}, Audit: &entry}, nil
 }

@@ -8,6 +8,7 @@ import (
 
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/core/lookup"
+	"github.com/fengqiao/fengqiao/node/internal/core/marks"
 	"github.com/fengqiao/fengqiao/node/internal/core/policy"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
 	"github.com/fengqiao/fengqiao/node/internal/lib/clock"
@@ -43,9 +44,9 @@ func (b *Matters) liftFalseCards(ctx context.Context, r *domain.Record) error {
 		}
 		wrong, err := b.isFalse(p, def, r, card)
 		for i := 0; err == nil && wrong && i < len(issues); i++ {
-			r, err = b.StepWith(ctx, b.Ledger.SystemCaller(r.Custodian), r.ID, step, "", Input{}, map[string]any{
-				domain.InRelation: domain.MarkCardNotDue, domain.InQuote: domain.OpText(issues[i].Op),
-				domain.InClock: card.Clock, domain.InRound: card.Round, domain.InColour: card.Colour})
+			r, err = b.StepWith(ctx, b.Ledger.SystemCaller(r.Custodian), r.ID, step, "", Input{}, marks.CardNotDue.With(map[string]any{
+				domain.InQuote: domain.OpText(issues[i].Op),
+				domain.InClock: card.Clock, domain.InRound: card.Round, domain.InColour: card.Colour}))
 		}
 		if err != nil {
 			return err
@@ -100,7 +101,7 @@ func (b *Matters) isFalse(p *policy.Policy, def *domain.Definition, r *domain.Re
 func redAlarms(r *domain.Record, clockID string, round int64) (lifted []Alarm, present Alarm) {
 	present = Alarm{Reason: "red_card", Level: crewLevel(r), Record: r.ID, Clock: clockID, Round: round, Target: r.Holder, For: r.Custodian}
 	for _, e := range r.Steps {
-		if records.MarkOf(e) == domain.MarkCardNotDue &&
+		if marks.Of(e) == marks.CardNotDue &&
 			e.Inputs["clock"] == clockID && e.Inputs["round"] == round && e.Inputs["colour"] == records.Red {
 			lifted = append(lifted, present)
 			present.Clock = fmt.Sprint(clockID, "/", len(lifted)) // A cleared alarm cannot ring again, so the next has another ID.

@@ -10,6 +10,7 @@ import (
 	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/core/ledger"
+	"github.com/fengqiao/fengqiao/node/internal/core/marks"
 	"github.com/fengqiao/fengqiao/node/internal/core/policy"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
 	"github.com/fengqiao/fengqiao/node/internal/lib/errs"
@@ -102,7 +103,7 @@ func (b *Matters) asUrgent(c policy.Caller, d *Draft, r *domain.Record) (*Draft,
 		raise, err := b.DraftStep(b.Ledger.SystemCaller(parent.Custodian), id, records.StepRestate, "",
 			Input{Fields: map[string]any{"urgency": r.Text("urgency")}})
 		if err == nil {
-			raise.Open = map[string]any{domain.InRelation: records.MarkUrgencyMerged}
+			raise.Open = marks.UrgencyMerged.Values()
 		}
 		return raise, err
 	}

@@ -4,12 +4,12 @@ import (
 	"cmp"
 
 	"github.com/fengqiao/fengqiao/node/domain"
+	"github.com/fengqiao/fengqiao/node/internal/core/marks"
 	"github.com/fengqiao/fengqiao/node/internal/core/policy"
-	"github.com/fengqiao/fengqiao/node/internal/core/records"
 )
 
 // AnswerHook decides what a step tells outsiders. It leaves that text in the input, and returns a zero mark if there is nothing to record.
-type AnswerHook func(p *policy.Policy, d *Draft, r *domain.Record, in *Input) (records.AnswerMark, error)
+type AnswerHook func(p *policy.Policy, d *Draft, r *domain.Record, in *Input) (marks.AnswerMark, error)
 
 // readWithAnswer reads the input of a step together with its text for outsiders. r is nil for a new record.
 func (b *Matters) readWithAnswer(p *policy.Policy, d *Draft, r *domain.Record, in Input) error {
@@ -31,9 +31,9 @@ func (b *Matters) readWithAnswer(p *policy.Policy, d *Draft, r *domain.Record, i
 	if err := cmp.Or(b.ParseValues(p, d, in), refused); err != nil || mark.State == "" {
 		return err
 	}
-	d.Values.Open[records.InAnswerMark] = mark.Input()
+	mark.Set(d.Values.Open)
 	if in.Answer != nil && *in.Answer != "" {
-		d.Values.Text = append(d.Values.Text, TextValue{Path: records.InAnswer, Value: *in.Answer})
+		d.Values.Text = append(d.Values.Text, TextValue{Path: marks.InAnswer, Value: *in.Answer})
 	}
 	return nil
 }

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"github.com/fengqiao/fengqiao/node/domain"
+	"github.com/fengqiao/fengqiao/node/internal/core/marks"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
 )
 
@@ -89,7 +90,7 @@ func (b *Matters) carriedIn(all []*domain.Record) (withdrawn, standing []carried
 				return nil, nil, err
 			}
 			c.words = c.text
-			if _, words, isCopy := records.CutCopiedAddition(c.text); isCopy {
+			if _, words, isCopy := marks.CutCopiedAddition(c.text); isCopy {
 				c.words = words
 			}
 			switch {

@@ -5,6 +5,7 @@ import (
 
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/core/lookup"
+	"github.com/fengqiao/fengqiao/node/internal/core/marks"
 	"github.com/fengqiao/fengqiao/node/internal/core/policy"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
 	"github.com/fengqiao/fengqiao/node/internal/lib/errs"
@@ -68,6 +69,6 @@ func (b *Matters) draftWording(c policy.Caller, def *domain.Definition, r *domai
 	if err != nil {
 		return nil, err
 	}
-	d.Open = map[string]any{domain.InRelation: records.MarkWording}
+	d.Open = marks.Wording.Values()
 	return d, nil
 }

@@ -8,6 +8,7 @@ import (
 
 	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/node/domain"
+	"github.com/fengqiao/fengqiao/node/internal/core/marks"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
 	"github.com/fengqiao/fengqiao/node/internal/lib/errs"
 )
@@ -279,7 +280,7 @@ func (p *Policy) Behind(e *domain.Entry) (a envelope.Actor, ok bool) {
 // Author returns who typed the values of a step without effect. The box writes a correction and the lifting of a hold, but
 // their values are a person's. Its other restatements stay its own, because the person behind them may read nothing.
 func (p *Policy) Author(l domain.LateStep) envelope.Actor {
-	if mark := l.Open[domain.InRelation]; l.Step != records.StepRestate || mark != nil && mark != records.MarkHoldLifted {
+	if mark := marks.In(l.Open); l.Step != records.StepRestate || mark != "" && mark != marks.HoldLifted {
 		return l.Actor
 	}
 	if person, ok := p.Behind(&domain.Entry{Effect: domain.Restate, Inputs: map[string]any{"targets": l.Open[domain.InTargets]}}); ok {

@@ -5,6 +5,7 @@ import (
 
 	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/node/domain"
+	"github.com/fengqiao/fengqiao/node/internal/core/marks"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
 )
 
@@ -41,7 +42,7 @@ func ReleasedTo(r *domain.Record) (targets []string) {
 		targets = ReleasedTo(source)
 	}
 	for i := range r.Appended {
-		if e := &r.Appended[i]; records.MarkOf(*e) == records.MarkReleased && keepsReporters(e.Actor.Role, r.Definition.ID) {
+		if e := &r.Appended[i]; marks.Of(*e) == marks.Released && keepsReporters(e.Actor.Role, r.Definition.ID) {
 			targets = append(targets, records.SentTo(e)...)
 		}
 	}

@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"github.com/fengqiao/fengqiao/node/domain"
+	"github.com/fengqiao/fengqiao/node/internal/core/marks"
 )
 
 // The county keeps an archive of mediation: what its townships have filed is found
@@ -69,23 +70,12 @@ func DigestSum(r *domain.Record) (fen int64, ok bool) {
 	return fen, fen > 0
 }
 
-// InDigestMonth is the input of a digest's first step that has the month of its case, as a list of one DigestMonthLayout.
-const (
-	InDigestMonth     = domain.InClocks
-	DigestMonthLayout = "2006-01"
-)
-
 // DigestMonth returns the start of the month in which the case of a digest came up.
 func DigestMonth(r *domain.Record) (month time.Time, ok bool) {
 	if r.Definition.ID != KindDigest || len(r.Steps) == 0 {
 		return month, false
 	}
-	given, _ := r.Steps[0].Inputs[InDigestMonth[1:]].([]string)
-	if len(given) == 0 {
-		return month, false
-	}
-	month, err := time.ParseInLocation(DigestMonthLayout, given[0], Local)
-	return month, err == nil
+	return marks.MonthOf(r.Steps[0], Local)
 }
 
 // IsUnconfirmedDigest reports whether a record is a digest whose words perhaps nobody has read, so that only its codes may be shown.
@@ -93,18 +83,4 @@ func DigestMonth(r *domain.Record) (month time.Time, ok bool) {
 func IsUnconfirmedDigest(r *domain.Record) bool {
 	_, dated := DigestMonth(r)
 	return r.Definition.ID == KindDigest && !dated
-}
-
-// Marks of the notes on a case that withhold or correct its digest. A correction is a note with the title, followed by
-// one for each other part that is not empty.
-const (
-	MarkDigestWithheld = "digest_withheld"
-	MarkDigestTitle    = "digest_title"
-	MarkDigestFacts    = "digest_facts"
-	MarkDigestTerms    = "digest_terms"
-)
-
-// IsDigestMark reports whether a mark stands for a decision about the digest of a case.
-func IsDigestMark(mark string) bool {
-	return slices.Contains([]string{MarkDigestRead, MarkDigestWithheld, MarkDigestTitle, MarkDigestFacts, MarkDigestTerms}, mark)
 }

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"github.com/fengqiao/fengqiao/node/domain"
+	"github.com/fengqiao/fengqiao/node/internal/core/marks"
 )
 
 // Calls counts the calls about a matter, including the first, and returns the time of the latest repeated call.
@@ -14,7 +15,7 @@ func Calls(r *domain.Record) (calls int, last int64) {
 		separates := func(s domain.Entry) bool {
 			return s.Effect == domain.UnmergeChild && s.Inputs["record"] == e.Inputs["record"]
 		}
-		if MarkOf(e) == MarkCalledAgain && !slices.ContainsFunc(r.Steps, separates) {
+		if marks.Of(e) == marks.CalledAgain && !slices.ContainsFunc(r.Steps, separates) {
 			calls, last = calls+1, max(last, e.At)
 		}
 	}
@@ -25,4 +26,15 @@ func Calls(r *domain.Record) (calls int, last int64) {
 func CalledAfterCheck(r *domain.Record) bool {
 	_, last := Calls(r)
 	return r.State == "verified" && last > LastStep(r, "verify").At
+}
+
+// IsCopiedAddition reports whether a note is a marks.CopiedAddition from a record, under any number that the record has had.
+func IsCopiedAddition(note string, from *domain.Record) bool {
+	number, _, isCopy := marks.CutCopiedAddition(note)
+	return isCopy && (number == from.Number || slices.Contains(OtherNumbers(from), number))
+}
+
+// MayCopyAddition reports whether an entry is of a sort that holds such a note: the box's own, or that of a repeated call.
+func MayCopyAddition(e domain.Entry) bool {
+	return e.Step == StepSignal && marks.Of(e) == "" || marks.Of(e) == marks.CalledAgain
 }

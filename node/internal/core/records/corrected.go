@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"github.com/fengqiao/fengqiao/node/domain"
+	"github.com/fengqiao/fengqiao/node/internal/core/marks"
 )
 
 // A corrected date counts as if it had been entered rightly at first. The fold changes only a clock that runs, and only from the
@@ -15,7 +16,7 @@ func corrects(e *domain.Entry, path string) bool {
 }
 
 func mayCorrect(e domain.Entry) bool {
-	return (e.Effect == domain.Amend || e.Effect == domain.Restate) && len(e.Changed) > 0 && e.Inputs["relation"] == nil
+	return (e.Effect == domain.Amend || e.Effect == domain.Restate) && len(e.Changed) > 0 && marks.OfAny(e) == ""
 }
 
 // CorrectedAsOf is AsOf without the steps that were undone, and with the later corrections of the open values of that time.

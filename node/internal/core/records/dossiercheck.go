@@ -5,14 +5,12 @@ import (
 	"strconv"
 
 	"github.com/fengqiao/fengqiao/node/domain"
+	"github.com/fengqiao/fengqiao/node/internal/core/marks"
 )
 
 // The justice office's check of a dossier is a marked note, which every release folds. It names the number of changes that the
 // dossier had, so any other change ends it, also one that arrives from behind a cut line. Returning a dossier is the kind's own step.
-const (
-	MarkDossierPassed = "dossier_passed"
-	StepReturnDossier = "retrieve"
-)
+const StepReturnDossier = "retrieve"
 
 // How the check of a dossier stands.
 const (
@@ -23,10 +21,8 @@ const (
 	DossierPassed   = "passed"
 )
 
-// DossierPass returns the inputs of the note that passes a dossier as it is now. No request can set "clocks".
-func DossierPass(r *domain.Record) map[string]any {
-	return map[string]any{domain.InRelation: MarkDossierPassed, domain.InClocks: []string{dossierEdition(r)}}
-}
+// DossierPass returns the inputs of the note that passes a dossier as it is now.
+func DossierPass(r *domain.Record) map[string]any { return marks.DossierPass(dossierEdition(r)) }
 
 func dossierEdition(r *domain.Record) string {
 	papers, changes := []domain.Effect{domain.Attach, domain.FileDocument, domain.VoidDocument}, 0
@@ -51,8 +47,8 @@ func DossierCheck(r *domain.Record) (state string, by domain.Entry) {
 	}
 	state = DossierWaits
 	for _, e := range AppendedInOrder(r) {
-		if words, _ := e.Inputs["clocks"].([]string); MarkOf(e) == MarkDossierPassed && len(words) == 1 {
-			if state, by = DossierChanged, e; words[0] == dossierEdition(r) {
+		if edition, passes := marks.PassedEdition(e); passes {
+			if state, by = DossierChanged, e; edition == dossierEdition(r) {
 				return DossierPassed, e
 			}
 		}

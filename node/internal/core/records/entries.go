@@ -7,6 +7,8 @@ import (
 
 	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/node/domain"
+	"github.com/fengqiao/fengqiao/node/internal/core/marks"
+	"github.com/fengqiao/fengqiao/node/internal/lib/seal"
 )
 
 // StepOf finds the step of a kind with an effect.
@@ -44,29 +46,8 @@ const (
 // the box's, and every kind that can be erased has it.
 const StepStopErasing = "erase_stop"
 
-// What a note says about erasing its record, as its relation; the audit has the
-// same words.
-const (
-	ErasingAsked   = "erase_asked"
-	ErasingAgreed  = domain.ErasingAgreed
-	ErasingStopped = "erase_stopped"
-)
-
 // Consent is who wants a record erased; agreed is nil while one alone does.
 type Consent struct{ Asked, Agreed *domain.Entry }
-
-// SaysOfErasing gives what a line of the timeline says about erasing the
-// record, "" for any other.
-func SaysOfErasing(e *domain.Entry) string {
-	what, _ := e.Inputs["relation"].(string)
-	if e.Effect == domain.Restate && what == ErasingAgreed { // see witness
-		return what
-	}
-	if e.Effect != domain.Note || e.Inputs["step"] != string(domain.Erase) {
-		return ""
-	}
-	return what
-}
 
 // Wishes lists what was said about erasing a record since it was open the last
 // time, but for what somebody stopped, in order of time.
@@ -77,15 +58,15 @@ func Wishes(def *domain.Definition, r *domain.Record) []domain.Entry {
 	since, stopped := ClosedAt(def, r), map[any]bool{}
 	said := slices.DeleteFunc(
 		slices.Concat(r.Appended, r.Steps),
-		func(e domain.Entry) bool { return SaysOfErasing(&e) == "" || e.At < since },
+		func(e domain.Entry) bool { return marks.SaysOfErasing(&e) == "" || e.At < since },
 	)
 	for i := range said {
-		if SaysOfErasing(&said[i]) == ErasingStopped {
+		if marks.SaysOfErasing(&said[i]) == marks.ErasingStopped {
 			stopped[said[i].Inputs["offer"]] = true
 		}
 	}
 	said = slices.DeleteFunc(said, func(e domain.Entry) bool {
-		return SaysOfErasing(&e) == ErasingStopped || stopped[domain.OpText(e.Op)] || stopped[e.Inputs["offer"]]
+		return marks.SaysOfErasing(&e) == marks.ErasingStopped || stopped[domain.OpText(e.Op)] || stopped[e.Inputs["offer"]]
 	})
 	slices.SortStableFunc(said, func(a, b domain.Entry) int { return cmp.Compare(a.At, b.At) })
 	return said
@@ -131,7 +112,7 @@ func Touched(r *domain.Record) bool {
 		if e.Effect == domain.GrantContent && r.Definition.ID == KindMediation && r.Definition.Version >= mediationOfLevel4 {
 			return false
 		}
-		return Text(e.Inputs[importInput]) != r.Import && e.Effect != domain.IssueCard && MarkOf(e) != domain.MarkCardNotDue
+		return Text(e.Inputs[importInput]) != r.Import && e.Effect != domain.IssueCard && marks.Of(e) != marks.CardNotDue
 	}
 	return len(r.Steps) > 1 && slices.ContainsFunc(r.Steps[1:], work) || slices.ContainsFunc(r.Appended, work)
 }
@@ -202,6 +183,14 @@ func InputField(step *domain.Step, name string) *domain.Field {
 	}
 	if f, ok := ReservedInputs["_"+name]; ok && f.Type == domain.TypeOrg {
 		return &f
+	}
+	return nil
+}
+
+// FullValue returns the unmasked value at a path, or nil.
+func FullValue(sealed []envelope.SealedField, path string) *envelope.SealedField {
+	if at := slices.IndexFunc(sealed, func(s envelope.SealedField) bool { return s.Path == path && s.Part == seal.Full }); at >= 0 {
+		return &sealed[at]
 	}
 	return nil
 }

@@ -5,6 +5,7 @@ import (
 
 	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/node/domain"
+	"github.com/fengqiao/fengqiao/node/internal/core/marks"
 )
 
 // Relations by which a new record names the one that it was made from.
@@ -16,45 +17,8 @@ const (
 	RelationCauses     = "causes"      // on an event: the response that it gave rise to
 )
 
-// Marks say what a note or a restatement stands for. They are codes of the table step_mark,
-// and travel as an input that every release folds, so they need no new rules level.
-const (
-	MarkHeld          = "held" // the box restricted what a member of staff entered, because it reads as an accusation
-	MarkHoldLifted    = "hold_lifted"
-	MarkReporter      = "reporter" // a note that identifies the reporter
-	MarkReleased      = "reporter_released"
-	MarkFilesGiven    = "files_given" // the desk lets units open the attachments that came with a withheld report
-	MarkWording       = "wording"     // the desk's note that units read in place of a withheld report
-	MarkRemark        = "remark"      // on a successor: what was said to its handlers with the conversion
-	MarkLevelRose     = "level_rose"  // a note that asks the box which has the matter to raise its level
-	MarkLevelFollowed = "level_followed"
-	MarkFactsCarried  = "facts_carried"
-	MarkEvacuated     = "evacuated" // on a response: its number of evacuated people was counted from the lists
-	MarkCalledAgain   = "called_again"
-	MarkRated         = "rated"            // a note that asks the box which has the matter to enter a citizen's rating
-	MarkJoined        = "joined"           // on an addition that came before its matter: that matter has it now
-	MarkOverruled     = "review_overruled" // the county's own review replaced the one that the township recorded
-	MarkDigestRead    = "digest_released"  // somebody read the digest of a case and released it to the county
-	MarkWarningState  = "warning_state"    // a note with the words of a warning, after they changed
-	MarkWarningBefore = "warning_before"   // a note with the words that an event had before the first change
-	MarkUrgencyMerged = "urgency_merged"   // the matter took the urgency of one that was merged into it
-	MarkNotable       = "notable_opinion"  // what a notable answered through their link
-	MarkRecounted     = "recounted"        // the box corrected a flag that rested on a hidden matter; no history shows it
-	MarkOnWall        = "on_wall"
-	MarkOffWall       = "off_wall"
-	MarkKept          = "retention_kept" // the matter was struck from this year's proposal to erase
-)
-
 // ReasonRetention is the reason to erase a matter whose retention period is over.
 const ReasonRetention = "retention"
-
-// MarkOf returns the mark of an entry, or "" if it has none.
-func MarkOf(e domain.Entry) string {
-	if e.Effect != domain.Note && e.Effect != domain.Restate {
-		return ""
-	}
-	return Text(e.Inputs["relation"])
-}
 
 // Origin returns the record that r was made from and the relation, which is "" if there is none.
 func Origin(r *domain.Record) (envelope.RecordID, string) {
@@ -74,16 +38,11 @@ const StepSignal = "signal"
 // StepName is the step that says who is accused and who may know.
 const StepName = "name"
 
-// HasMark reports whether one of some entries bears a mark.
-func HasMark(entries []domain.Entry, mark string) bool {
-	return slices.ContainsFunc(entries, func(e domain.Entry) bool { return MarkOf(e) == mark })
-}
-
 // PassedOn reports whether a record is an addition that was kept apart at first, and whose text its matter has now.
 func PassedOn(r *domain.Record) bool {
 	_, relation := Origin(r)
 	return relation == RelationAddition &&
-		(HasMark(r.Steps, MarkHoldLifted) && r.Text(FieldRestricted) == "" || HasMark(r.Appended, MarkJoined))
+		(marks.Has(r.Steps, marks.HoldLifted) && r.Text(FieldRestricted) == "" || marks.Has(r.Appended, marks.Joined))
 }
 
 // KindWarning is the kind of the live event that says that a warning has changed. No record has it.
@@ -122,7 +81,7 @@ func Held(def *domain.Definition, r *domain.Record) bool {
 
 // AwaitsDesk is Held, also for a matter whose source was corrected to a sensor.
 func AwaitsDesk(def *domain.Definition, r *domain.Record) bool {
-	if r = r.Bare(); !domain.Restricted(def, r) || !FromOutside(r) && !HasMark(r.Steps, MarkHeld) || !IsOpen(def, r) || r.Erased {
+	if r = r.Bare(); !domain.Restricted(def, r) || !FromOutside(r) && !marks.Has(r.Steps, marks.Held) || !IsOpen(def, r) || r.Erased {
 		return false
 	}
 	decided := slices.ContainsFunc(r.Steps[1:], func(e domain.Entry) bool {

@@ -5,22 +5,22 @@ import (
 
 	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/node/domain"
+	"github.com/fengqiao/fengqiao/node/internal/core/marks"
 )
 
 // Words of a petition's procedure that several packages read.
 const (
-	DecisionRemand  = "remand"   // A reviewing organ sets the opinion aside.
-	DecisionRefuse  = "refuse"   // The request is not supported.
-	StepRemanded    = "remanded" // The box then has the petition handled again.
-	StepMediate     = "mediate"  // It opens a mediation case beside the petition.
-	ClockHandle     = "handle"   // The statutory period for an answer.
-	ClockRehandle   = "rehandle" // It takes that period's place after a remand.
-	MarkReviewAgain = "review_reopened"
+	DecisionRemand = "remand"   // A reviewing organ sets the opinion aside.
+	DecisionRefuse = "refuse"   // The request is not supported.
+	StepRemanded   = "remanded" // The box then has the petition handled again.
+	StepMediate    = "mediate"  // It opens a mediation case beside the petition.
+	ClockHandle    = "handle"   // The statutory period for an answer.
+	ClockRehandle  = "rehandle" // It takes that period's place after a remand.
 )
 
 // ReopensForReview reports whether the box took a step only so that a closed petition could take a request for a review.
 func ReopensForReview(e domain.Entry) bool {
-	return e.Actor.Role == domain.RoleBox && e.Inputs["relation"] == MarkReviewAgain
+	return e.Actor.Role == domain.RoleBox && marks.OfAny(e) == marks.ReviewAgain
 }
 
 // CasesOf returns the mediation cases that were opened for a petition, the newest last.

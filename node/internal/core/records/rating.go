@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"github.com/fengqiao/fengqiao/node/domain"
+	"github.com/fengqiao/fengqiao/node/internal/core/marks"
 )
 
 // Dissatisfied reports whether the citizen rated a matter's present result as not satisfactory,
@@ -50,7 +51,7 @@ type Rating struct {
 func Ratings(r *domain.Record) (all []Rating, redone bool) {
 	lastWasNote := false
 	for _, e := range ratingHistory(r) {
-		isNote := MarkOf(e.Entry) == MarkRated
+		isNote := marks.Of(e.Entry) == marks.Rated
 		switch {
 		case !e.rates:
 			redone = len(all) > 0
@@ -83,7 +84,7 @@ func ratingHistory(r *domain.Record) (history []ratingEntry) {
 		}
 	}
 	for _, e := range slices.Backward(r.Appended) {
-		if MarkOf(e) == MarkRated && e.Actor.Role == domain.RoleBox {
+		if marks.Of(e) == marks.Rated && e.Actor.Role == domain.RoleBox {
 			history = append(history, ratingEntry{e, true, Text(e.Inputs["reason"])})
 		}
 	}

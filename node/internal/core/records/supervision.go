@@ -4,11 +4,9 @@ import (
 	"slices"
 
 	"github.com/fengqiao/fengqiao/node/domain"
+	"github.com/fengqiao/fengqiao/node/internal/core/marks"
 	"github.com/fengqiao/fengqiao/node/internal/lib/clock"
 )
-
-// MarkCardAnswered marks the note that answers a card (督办).
-const MarkCardAnswered = "card_answered"
 
 // DemandsAnswer reports whether an entry is a card that a person issued with a time limit for the answer.
 func DemandsAnswer(e domain.Entry) bool {
@@ -36,7 +34,7 @@ func UnansweredCards(def *domain.Definition, r *domain.Record) (cards []domain.E
 		switch {
 		case DemandsAnswer(e):
 			cards = append(cards, e)
-		case MarkOf(e) == MarkCardAnswered, ended && e.Op == result.Step.Op:
+		case marks.Of(e) == marks.CardAnswered, ended && e.Op == result.Step.Op:
 			cards = nil
 		case e.Effect == domain.LiftCard:
 			cards = slices.DeleteFunc(cards, func(card domain.Entry) bool {

@@ -6,15 +6,7 @@ import (
 
 	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/node/domain"
-)
-
-// A tie is a marked note that names another matter. It changes no state, holder or clock, and every release folds it.
-const (
-	MarkSplit      = "split_to"            // on a call: one of its demands became the other matter
-	MarkAlongside  = "converted_alongside" // on a source that stays with its holder: the other matter is its successor
-	MarkSameAs     = "joined_by"           // on a successor that existed before: the other matter is such a source
-	MarkTakenBack  = "conversion_ended"    // on either of the two: the conversion no longer stands
-	MarkHasOutcome = "successor_outcome"   // on such a source: the outcome of its successor, or that it was undone
+	"github.com/fengqiao/fengqiao/node/internal/core/marks"
 )
 
 // RelationSplitFrom is the relation by which a part names the call that it was split from.
@@ -23,33 +15,10 @@ const RelationSplitFrom = "split_from"
 // ActionSplit is the action that makes a part. No kind has it as a step.
 const ActionSplit = "split"
 
-// TieWord stands in the input "clocks" of a tie. No request can set that input in any release, so nobody can type a tie as a note.
-const TieWord = "unchanged"
-
-// Tie returns the inputs of a tie.
-func Tie(mark string, other envelope.RecordID) map[string]any {
-	return map[string]any{domain.InRelation: mark, domain.InRecord: other.String(), domain.InClocks: []string{TieWord}}
-}
-
-// TieOf returns the mark of a tie and the matter that it names. The mark is "" for any other entry.
-func TieOf(e *domain.Entry) (mark string, other envelope.RecordID) {
-	if e.Effect != domain.Note {
-		return "", other
-	}
-	if words, _ := e.Inputs["clocks"].([]string); !slices.Contains(words, TieWord) {
-		return "", other
-	}
-	other, err := envelope.ParseRecordID(Text(e.Inputs["record"]))
-	if err != nil {
-		return "", other
-	}
-	return MarkOf(*e), other
-}
-
 // Ties returns the ties of a record that have one of some marks, oldest first.
-func Ties(r *domain.Record, marks ...string) (ties []*domain.Entry) {
+func Ties(r *domain.Record, wanted ...marks.Mark) (ties []*domain.Entry) {
 	for i := range r.Appended {
-		if mark, _ := TieOf(&r.Appended[i]); mark != "" && slices.Contains(marks, mark) {
+		if mark, _ := marks.TieOf(&r.Appended[i]); mark != "" && slices.Contains(wanted, mark) {
 			ties = append(ties, &r.Appended[i])
 		}
 	}
@@ -58,9 +27,9 @@ func Ties(r *domain.Record, marks ...string) (ties []*domain.Entry) {
 }
 
 // Tied returns the matters that a record names with a mark, oldest first, without those that were taken back.
-func Tied(r *domain.Record, mark string) (ids []envelope.RecordID) {
-	for _, e := range Ties(r, mark, MarkTakenBack) {
-		found, other := TieOf(e)
+func Tied(r *domain.Record, mark marks.Mark) (ids []envelope.RecordID) {
+	for _, e := range Ties(r, mark, marks.TakenBack) {
+		found, other := marks.TieOf(e)
 		if ids = slices.DeleteFunc(ids, func(id envelope.RecordID) bool { return id == other }); found == mark {
 			ids = append(ids, other)
 		}
@@ -69,7 +38,7 @@ func Tied(r *domain.Record, mark string) (ids []envelope.RecordID) {
 }
 
 // Parts returns the matters that were split from a call, oldest first. The call keeps the receipt and the ticket, and a part has no parts.
-func Parts(r *domain.Record) []envelope.RecordID { return Tied(r, MarkSplit) }
+func Parts(r *domain.Record) []envelope.RecordID { return Tied(r, marks.Split) }
 
 // PartOf returns the call that a matter was split from.
 func PartOf(r *domain.Record) (call envelope.RecordID, isPart bool) {
@@ -81,7 +50,7 @@ func PartOf(r *domain.Record) (call envelope.RecordID, isPart bool) {
 
 // Alongside returns the successor of a matter that was converted and stayed with its holder. Such a matter gets a result of its own.
 func Alongside(r *domain.Record) (id envelope.RecordID, found bool) {
-	ties := Ties(r, MarkAlongside, MarkTakenBack)
+	ties := Ties(r, marks.Alongside, marks.TakenBack)
 	if len(ties) == 0 {
 		return id, false
 	}
@@ -89,7 +58,7 @@ func Alongside(r *domain.Record) (id envelope.RecordID, found bool) {
 	replaced := slices.ContainsFunc(StandingSteps(r), func(e domain.Entry) bool {
 		return e.To == domain.StateConverted && cmp.Or(cmp.Compare(e.At, last.At), e.Op.Compare(last.Op)) > 0
 	})
-	if mark, other := TieOf(last); mark == MarkAlongside && !replaced {
+	if mark, other := marks.TieOf(last); mark == marks.Alongside && !replaced {
 		return other, true
 	}
 	return id, false
@@ -107,7 +76,7 @@ func AnySuccessor(r *domain.Record) (envelope.RecordID, bool) {
 func Duplicates(r *domain.Record) []envelope.RecordID {
 	return slices.DeleteFunc(slices.Clone(r.Children), func(child envelope.RecordID) bool {
 		names := func(e *domain.Entry) bool { return e.Inputs["record"] == child.String() }
-		return slices.ContainsFunc(Ties(r, MarkAlongside), names) || slices.ContainsFunc(r.Steps, func(e domain.Entry) bool {
+		return slices.ContainsFunc(Ties(r, marks.Alongside), names) || slices.ContainsFunc(r.Steps, func(e domain.Entry) bool {
 			return e.Effect == domain.Move && e.To == domain.StateConverted && names(&e)
 		})
 	})

@@ -6,6 +6,7 @@ import (
 
 	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/node/domain"
+	"github.com/fengqiao/fengqiao/node/internal/core/marks"
 	"github.com/fengqiao/fengqiao/node/internal/lib/seal"
 )
 
@@ -92,7 +93,7 @@ func Results(def *domain.Definition, r *domain.Record) (all []Result, stands boo
 // custodianBeforeMergers returns who had a matter before it first passed to a successor, or else who has it.
 func custodianBeforeMergers(r *domain.Record) string {
 	for i := range r.Steps {
-		if tenant, _, marked := BeforeClosure(&r.Steps[i]); marked {
+		if tenant, _, marked := marks.BeforeClosure(&r.Steps[i]); marked {
 			return tenant
 		}
 	}

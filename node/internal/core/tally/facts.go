@@ -11,6 +11,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/core/agreements"
 	"github.com/fengqiao/fengqiao/node/internal/core/figure"
 	"github.com/fengqiao/fengqiao/node/internal/core/ledger"
+	"github.com/fengqiao/fengqiao/node/internal/core/marks"
 	"github.com/fengqiao/fengqiao/node/internal/core/matter"
 	"github.com/fengqiao/fengqiao/node/internal/core/policy"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
@@ -52,7 +53,7 @@ func (t *Tally) Facts(c *figure.Catalogue, r *domain.Record) (figure.Facts, erro
 // sharedResults returns the results that the reporter of a merged matter has rated. They are older than the rating,
 // so no later step on the other matter changes the marks.
 func (t *Tally) sharedResults(p *policy.Policy, r *domain.Record) ([]records.Result, error) {
-	if !r.Merged() || !records.HasMark(r.Appended, records.MarkRated) {
+	if !r.Merged() || !marks.Has(r.Appended, marks.Rated) {
 		return nil, nil
 	}
 	for seen := map[envelope.RecordID]bool{}; r.Merged() && !seen[r.ID]; {

@@ -32,7 +32,7 @@ func TestAnUnknownCodeIsShownAsItIs(t *testing.T) {
 	r := withLaterCodes(b)
 	page, err := b.View(b.People["duty"], r.ID)
 	fixture.Must(t, err)
-	paper, err := b.Paper(b.People["duty"], r.ID, "event_sheet")
+	paper, err := b.Paper(b.People["duty"], r.ID, "sheet")
 	fixture.Must(t, err)
 	figures, err := json.Marshal(apptest.Call[any](b, "leader", "getAnalysis", "kind=event", nil))
 	fixture.Must(t, err)
@@ -59,7 +59,9 @@ func TestAnUnknownCodePassesOnlyWhereItStands(t *testing.T) {
 		t.Errorf("saving the form unchanged: %v", err)
 	}
 	for what, err := range map[string]error{
-		"another code": amend(r, "type", "z8"), "another table": amend(r, "urgency", laterCode), "another record": amend(other, "type", laterCode),
+		"another code":   amend(r, "type", "z8"),
+		"another table":  amend(r, "urgency", laterCode),
+		"another record": amend(other, "type", laterCode),
 	} {
 		if !fixture.RefusedAs(err, "unknown_code") {
 			t.Errorf("%s: %v", what, err)

@@ -7,6 +7,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/api"
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/core/lookup"
+	"github.com/fengqiao/fengqiao/node/internal/core/marks"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
 	"github.com/fengqiao/fengqiao/node/internal/lib/seal"
 )
@@ -61,7 +62,7 @@ func (v *Viewer) tellHistory(f lookup.Found, timeline []api.TimelineEntry) error
 	replacedBy := map[string]*domain.Record{}
 	for _, e := range slices.Backward(slices.Concat(r.Steps, r.Appended)) {
 		t := at[domain.OpText(e.Op)]
-		t.Mark, t.MayWithdraw = records.MarkOf(e), withdrawer.May(&e)
+		t.Mark, t.MayWithdraw = string(marks.Of(e)), withdrawer.May(&e)
 		for _, path := range e.Changed {
 			if field, known := f.Def.FieldAt(path); known && field.Lines > 1 && e.Effect == domain.Create { // what the reporter said
 				t.Changed = append(t.Changed, api.FieldChange{Path: path, Title: field.Title.In(v.Lang)})

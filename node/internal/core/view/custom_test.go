@@ -100,7 +100,7 @@ func TestAnEntryIsWrittenOnceAndReadBack(t *testing.T) {
 	if visit.Said, visit.Witness = "", ""; err != nil || len(bare) != 1 || bare[0].Value != visit || bare[0].By.User != duty.User {
 		t.Errorf("without texts: %+v, %v", bare, err)
 	}
-	if got, want := line(b, "leader", r), "走访 人数：3 单位：枫源村 情况："+said+" 紧急程度：紧急 见证人：闻人**"; got != want {
+	if got, want := line(b, "leader", r), "走访 人数：3 单位：枫源村 情况："+said+" 紧急程度：紧急 见证人：闻**"; got != want {
 		t.Errorf("the timeline reads %q, want %q", got, want)
 	}
 	b.Verify()

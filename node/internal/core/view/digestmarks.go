@@ -4,6 +4,7 @@ import (
 	"regexp"
 
 	"github.com/fengqiao/fengqiao/node/domain"
+	"github.com/fengqiao/fengqiao/node/internal/core/marks"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
 )
 
@@ -25,26 +26,26 @@ func answersForArchive(role string) bool {
 // digestDecisions reads the marks of a case. An earlier release lets anybody mark a note, so the author's role is checked.
 func (v *Viewer) digestDecisions(r *domain.Record) (d digestDecisions, err error) {
 	for _, e := range records.AppendedInOrder(r) {
-		mark, role := records.MarkOf(e), e.Actor.Role
-		if !records.IsDigestMark(mark) || len(e.Sealed) == 0 || role != domain.RoleMediator && !answersForArchive(role) {
+		mark, role := marks.Of(e), e.Actor.Role
+		if !mark.DecidesDigest() || len(e.Sealed) == 0 || role != domain.RoleMediator && !answersForArchive(role) {
 			continue
 		}
 		text, err := v.readable(r)(e.Sealed[0])
 		switch {
 		case err != nil:
 			return d, err
-		case mark == records.MarkDigestWithheld && !answersForArchive(d.withheldBy):
+		case mark == marks.DigestWithheld && !answersForArchive(d.withheldBy):
 			d.withheldBy = role
-		case mark == records.MarkDigestRead && answersForArchive(role):
+		case mark == marks.DigestRead && answersForArchive(role):
 			d.withheldBy, d.confirmed = "", fingerprintLike.FindString(text)
 			d.lifted, _ = e.Inputs["item"].(int64)
-		case mark == records.MarkDigestRead && !answersForArchive(d.withheldBy):
+		case mark == marks.DigestRead && !answersForArchive(d.withheldBy):
 			d.withheldBy, d.confirmed = "", fingerprintLike.FindString(text)
-		case mark == records.MarkDigestTitle:
+		case mark == marks.DigestTitle:
 			d.correction = &Digest{Title: text}
-		case mark == records.MarkDigestFacts && d.correction != nil:
+		case mark == marks.DigestFacts && d.correction != nil:
 			d.correction.Facts = text
-		case mark == records.MarkDigestTerms && d.correction != nil:
+		case mark == marks.DigestTerms && d.correction != nil:
 			d.correction.Terms = text
 		}
 	}

@@ -11,6 +11,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/core/custody"
 	"github.com/fengqiao/fengqiao/node/internal/core/health"
 	"github.com/fengqiao/fengqiao/node/internal/core/lookup"
+	"github.com/fengqiao/fengqiao/node/internal/core/marks"
 	"github.com/fengqiao/fengqiao/node/internal/core/policy"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
 	"github.com/fengqiao/fengqiao/node/internal/lib/errs"
@@ -21,11 +22,11 @@ import (
 // counted apart and crowd out no other request.
 const mostErasing = 100
 
-func (v *Viewer) erasingTitle(what string) string {
+func (v *Viewer) erasingTitle(what marks.Mark) string {
 	switch what {
-	case records.ErasingAsked:
+	case marks.ErasingAsked:
 		return v.Say("提请清除个人信息", "Ask to erase")
-	case records.ErasingAgreed:
+	case marks.ErasingAgreed:
 		return v.Say("同意清除个人信息", "Agree to erase")
 	}
 	return v.Say("停止清除", "Stop erasing")

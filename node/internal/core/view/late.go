@@ -14,6 +14,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/core/ledger"
 	"github.com/fengqiao/fengqiao/node/internal/core/lookup"
+	"github.com/fengqiao/fengqiao/node/internal/core/marks"
 	"github.com/fengqiao/fengqiao/node/internal/core/matter"
 	"github.com/fengqiao/fengqiao/node/internal/core/policy"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
@@ -365,7 +366,7 @@ func (v *Viewer) appended(said lookup.Found, l domain.LateStep) ([]api.Differenc
 		if err != nil {
 			return nil, err
 		}
-		if records.ParseAnswerMark(l.Open[records.InAnswerMark]).State != "" {
+		if marks.AnswerIn(l.Open).State != "" {
 			add(v.Say("对外答复", "Answer to the outside"), domain.MaskText(text))
 		} else if add(v.Say("附件", "Attachment"), text); len(out) > 0 {
 			out[0].File, _ = l.Open[domain.InFile].(string)

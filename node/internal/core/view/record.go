@@ -514,9 +514,9 @@ func (v *Viewer) Timeline(f lookup.Found, entries []domain.Entry) ([]api.Timelin
 
 // PointsAtHidden reports whether an entry would tell the viewer of a restricted matter that they cannot see. Histories leave it out.
 func (v *Viewer) PointsAtHidden(e *domain.Entry) bool {
-	mark, other := records.TieOf(e)
-	if mark != records.MarkTwin && mark != records.MarkTwinKeeps && mark != records.MarkTwinYields {
-		return e.Actor.Role == domain.RoleBox && records.MarkOf(*e) == records.MarkRecounted
+	mark, other := marks.TieOf(e)
+	if mark != marks.Twin && mark != marks.TwinKeeps && mark != marks.TwinYields {
+		return e.Actor.Role == domain.RoleBox && marks.Of(*e) == marks.Recounted
 	}
 	twin, err := v.Found(other)
 	return err != nil || twin.Sight == domain.SightNone && domain.Restricted(twin.Def, twin.Record)
@@ -573,7 +573,7 @@ func (v *Viewer) Entry(f lookup.Found, e domain.Entry) (api.TimelineEntry, error
 	case domain.DeclareLost:
 		t.Title = v.Say("登记丢失", "Declare lost")
 	}
-	if what := records.SaysOfErasing(&e); what != "" {
+	if what := marks.SaysOfErasing(&e); what != "" {
 		t.Title, e.Inputs = v.erasingTitle(what), map[string]any{"reason": e.Inputs["reason"]}
 		step = policy.EraseStep(f.Def)
 	}
@@ -586,18 +586,18 @@ func (v *Viewer) Entry(f lookup.Found, e domain.Entry) (api.TimelineEntry, error
 		t.Title = v.Say("撤销导入，恢复原来的内容", "Import undone, former values restored")
 	} else if e.Effect == domain.AssistDone && e.Inputs["reason"] == "cannot_help" { // No step of its own declines a request for help.
 		t.Title, e.Inputs = v.Say("无法协办", "Cannot help"), nil
-	} else if e.Inputs["relation"] == records.RelationQuestion {
+	} else if marks.OfAny(e) == marks.Question {
 		e.Inputs = nil
-	} else if mark := records.Text(e.Inputs["relation"]); tables.HasCode(nil, kindMarks, mark) {
+	} else if mark := string(marks.OfAny(e)); tables.HasCode(nil, kindMarks, mark) {
 		t.Title, e.Inputs = v.Label(kindMarks, mark), nil
-	} else if passed, is := records.SuccessionOf(e); is {
+	} else if passed, is := marks.SuccessionOf(e); is {
 		t.Title, e.Inputs = v.successionTitle(passed), nil
 	} else if restricts(e) {
 		t.Title = v.Say("随相关事项限制知悉", "Restricted as a matter that belongs to it")
 	}
-	if mark := records.MarkOf(e); tables.HasCode(nil, "step_mark", mark) {
-		t.Title, e.Inputs = v.Label("step_mark", mark), nil
-	} else if mark == domain.MarkCardNotDue {
+	if mark := marks.Of(e); tables.HasCode(nil, "step_mark", string(mark)) {
+		t.Title, e.Inputs = v.MarkTitle(mark), nil
+	} else if mark == marks.CardNotDue {
 		t.Title = v.Say("时限重新计算，取消"+card, card+" lifted: the deadline was counted again")
 		if lookup.IssuedWithoutCustody(v.Policy, f.Record, records.Text(e.Inputs["quote"])) {
 			t.Title = v.Say("断网期间此件不归发牌单位办理，取消"+card,
@@ -699,6 +699,9 @@ func (v *Viewer) StepTitle(def *domain.Definition, id string) string {
 	return id
 }
 
+// MarkTitle says what a marked note or restatement stands for.
+func (v *Viewer) MarkTitle(mark marks.Mark) string { return v.Label("step_mark", string(mark)) }
+
 func (v *Viewer) StateTitle(def *domain.Definition, id string) string {
 	if s, ok := def.State(id); ok {
 		return s.Title.In(v.Lang)
@@ -715,7 +718,7 @@ func (v *Viewer) Inputs(def *domain.Definition, step *domain.Step, e domain.Entr
 		return nil
 	}
 	out := map[string]api.Value{}
-	_, _, merger := records.BeforeClosure(&e)
+	_, _, merger := marks.BeforeClosure(&e)
 	for name, value := range e.Inputs {
 		if "_"+name == domain.InRecord && !v.sees(fmt.Sprint(value)) || slices.Contains(unsaid, "_"+name) ||
 			"_"+name == domain.InRound && e.Effect == domain.Move && e.From == domain.StateConverted ||

@@ -10,6 +10,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/core/ledger"
 	"github.com/fengqiao/fengqiao/node/internal/core/lookup"
+	"github.com/fengqiao/fengqiao/node/internal/core/marks"
 	"github.com/fengqiao/fengqiao/node/internal/core/policy"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
 )
@@ -33,7 +34,7 @@ type shortlist struct {
 const shortlistLife = 10 * time.Minute
 
 func (s *shortlists) noteCommit(l *ledger.Load) {
-	asks := func(e domain.Entry) bool { return records.SaysOfErasing(&e) != "" }
+	asks := func(e domain.Entry) bool { return marks.SaysOfErasing(&e) != "" }
 	for _, row := range l.Batch.Rows {
 		if slices.ContainsFunc(row.Record.Appended, asks) {
 			s.changes.Add(1)

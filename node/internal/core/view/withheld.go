@@ -8,6 +8,7 @@ import (
 	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/core/lookup"
+	"github.com/fengqiao/fengqiao/node/internal/core/marks"
 	"github.com/fengqiao/fengqiao/node/internal/core/policy"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
 	"github.com/fengqiao/fengqiao/node/internal/core/released"
@@ -94,7 +95,7 @@ func (v *Viewer) noteWithoutReporter(r *domain.Record, f envelope.SealedField, t
 	}
 	w, err := v.Box.Lookup.WordingOf(r)
 	switch {
-	case err != nil || records.MarkOf(*e) == records.MarkReporter:
+	case err != nil || marks.Of(*e) == marks.Reporter:
 		return "", err
 	case w.Note != nil && w.Note.Op == e.Op:
 		return w.Text.String(), nil
@@ -160,7 +161,7 @@ func isCarried(response *domain.Record, f envelope.SealedField) bool {
 		if !slices.Contains(e.Changed, f.Path) {
 			continue
 		}
-		if set := records.FullValue(values, f.Path); records.MarkOf(e) == records.MarkFactsCarried {
+		if set := records.FullValue(values, f.Path); marks.Of(e) == marks.FactsCarried {
 			return set != nil && bytes.Equal(set.Box, f.Box)
 		}
 		values = e.WasSealed

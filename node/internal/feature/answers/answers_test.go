@@ -11,6 +11,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/api"
 	"github.com/fengqiao/fengqiao/node/internal/app"
 	"github.com/fengqiao/fengqiao/node/internal/core/figure"
+	"github.com/fengqiao/fengqiao/node/internal/core/marks"
 	"github.com/fengqiao/fengqiao/node/internal/core/matter"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
 	"github.com/fengqiao/fengqiao/node/internal/core/view"
@@ -213,7 +214,7 @@ func TestOnlyAFilingWithAnAnswerCountsAsAnswered(t *testing.T) {
 
 func TestStoredMark(t *testing.T) {
 	stored := []string{"after_4", "answer_sent", "restricted", "shared"}
-	want := records.AnswerMark{State: records.AnswerSent, Shared: true, Restricted: true, After: 4}
+	want := marks.AnswerMark{State: marks.AnswerSent, Shared: true, Restricted: true, After: 4}
 	if got := records.ParseAnswerMark(stored); got != want || !slices.Equal(want.Input(), stored) {
 		t.Errorf("read %+v, wrote %q", got, want.Input())
 	}

@@ -10,6 +10,7 @@ import (
 	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/core/localdb"
+	"github.com/fengqiao/fengqiao/node/internal/core/marks"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
 	"github.com/fengqiao/fengqiao/node/internal/core/view"
 )
@@ -35,11 +36,11 @@ func (s *service) owing(id envelope.RecordID) (*situation, error) {
 
 // isRecent reports whether this release took part in what is owed.
 func (m *situation) isRecent() bool {
-	return slices.ContainsFunc(m.related, hasMarks) || m.told.Ending != nil && records.AnswerOf(*m.told.Ending).State != ""
+	return slices.ContainsFunc(m.related, hasMarks) || m.told.Ending != nil && marks.AnswerOf(*m.told.Ending).State != ""
 }
 
 func hasMarks(r *domain.Record) bool {
-	return slices.ContainsFunc(r.Steps, func(e domain.Entry) bool { return records.AnswerOf(e).State != "" })
+	return slices.ContainsFunc(r.Steps, func(e domain.Entry) bool { return marks.AnswerOf(e).State != "" })
 }
 
 func (s *service) track(_ context.Context, r *domain.Record) error {

@@ -7,6 +7,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/api"
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/core/lookup"
+	"github.com/fengqiao/fengqiao/node/internal/core/marks"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
 	"github.com/fengqiao/fengqiao/node/internal/core/view"
 	"github.com/fengqiao/fengqiao/node/internal/lib/deidentify"
@@ -126,7 +127,7 @@ func (s *service) addToHistory(v *view.Viewer, f lookup.Found, out *api.Record) 
 		return nil
 	}
 	for _, e := range slices.Concat(f.Record.Steps, f.Record.Appended) {
-		title, shown := historyTitles[records.AnswerOf(e).State]
+		title, shown := historyTitles[marks.AnswerOf(e).State]
 		if !shown {
 			continue
 		}
@@ -135,7 +136,7 @@ func (s *service) addToHistory(v *view.Viewer, f lookup.Found, out *api.Record) 
 			continue
 		}
 		entry, text := &out.Timeline[at], ""
-		if sealed := records.FullValue(e.Sealed, records.InAnswer); sealed != nil {
+		if sealed := records.FullValue(e.Sealed, marks.InAnswer); sealed != nil {
 			if text, err = v.OpenOrErased(f.Record, *sealed); err != nil {
 				return err
 			}
@@ -151,7 +152,7 @@ func (s *service) addToHistory(v *view.Viewer, f lookup.Found, out *api.Record) 
 }
 
 var historyTitles = map[string]domain.Text{
-	records.AnswerSent:     {ZH: "对外答复", EN: "Answer to the outside"},
-	records.AnswerWaits:    {ZH: "答复草稿，核对后才发出", EN: "Draft answer, which leaves only after a check"},
-	records.AnswerDeclined: {ZH: "未对外答复", EN: "No answer was sent"},
+	marks.AnswerSent:     {ZH: "对外答复", EN: "Answer to the outside"},
+	marks.AnswerWaits:    {ZH: "答复草稿，核对后才发出", EN: "Draft answer, which leaves only after a check"},
+	marks.AnswerDeclined: {ZH: "未对外答复", EN: "No answer was sent"},
 }

@@ -7,6 +7,7 @@ import (
 
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/app"
+	"github.com/fengqiao/fengqiao/node/internal/core/marks"
 	"github.com/fengqiao/fengqiao/node/internal/core/matter"
 	"github.com/fengqiao/fengqiao/node/internal/core/policy"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
@@ -15,7 +16,7 @@ import (
 )
 
 // record implements matter.AnswerHook.
-func (s *service) record(p *policy.Policy, d *matter.Draft, r *domain.Record, in *matter.Input) (mark records.AnswerMark, err error) {
+func (s *service) record(p *policy.Policy, d *matter.Draft, r *domain.Record, in *matter.Input) (mark marks.AnswerMark, err error) {
 	step, given := d.Step, in.Answer != nil
 	rewrites := step.Effect == domain.Amend && (in.Fields[outward.ResultField(d.Def)] != nil || in.Fields[fieldMeasures] != nil)
 	tells := outward.OccasionOf(d.Def, step, r.State) != outward.None
@@ -35,7 +36,7 @@ func (s *service) record(p *policy.Policy, d *matter.Draft, r *domain.Record, in
 	case m == nil:
 		return mark, refuseText(in)
 	}
-	mark = records.AnswerMark{State: records.AnswerOmitted, Restricted: m.restricted, After: len(r.Steps)}
+	mark = marks.AnswerMark{State: marks.AnswerOmitted, Restricted: m.restricted, After: len(r.Steps)}
 	occasion, checks := m.occasion(step), sends || m.checks(p, d.Caller, step)
 	if checks {
 		occasion = m.checkedOccasion()
@@ -43,7 +44,7 @@ func (s *service) record(p *policy.Policy, d *matter.Draft, r *domain.Record, in
 	if occasion == outward.None {
 		err = refuseText(in)
 		if measures := records.Text(in.Fields[fieldMeasures]); rewrites && measures != "" && m.hasReaders() {
-			mark.State, in.Answer = records.AnswerWaits, &measures // The firm's order changes once somebody has read it as such.
+			mark.State, in.Answer = marks.AnswerWaits, &measures // The firm's order changes once somebody has read it as such.
 		}
 		return mark, err
 	}
@@ -89,13 +90,13 @@ func (m *situation) stateOf(text string, occasion outward.Occasion, forOffice bo
 	case text == "" && m.requires(occasion):
 		return "", errRequired()
 	case text == "" && forOffice:
-		return records.AnswerDeclined, nil
+		return marks.AnswerDeclined, nil
 	case text == "":
-		return records.AnswerOmitted, nil
+		return marks.AnswerOmitted, nil
 	case forOffice:
-		return records.AnswerSent, nil
+		return marks.AnswerSent, nil
 	}
-	return records.AnswerWaits, nil
+	return marks.AnswerWaits, nil
 }
 
 // byDefault returns the text of a request that has none: the input which that step has always addressed to outsiders,

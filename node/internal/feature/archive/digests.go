@@ -13,6 +13,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/core/ledger"
 	"github.com/fengqiao/fengqiao/node/internal/core/lookup"
+	"github.com/fengqiao/fengqiao/node/internal/core/marks"
 	"github.com/fengqiao/fengqiao/node/internal/core/matter"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
 	"github.com/fengqiao/fengqiao/node/internal/core/released"
@@ -115,7 +116,7 @@ func (b *Archive) renewDigest(ctx context.Context, id envelope.RecordID) (made b
 // publish is the only writer of digests.
 func (b *Archive) publish(ctx context.Context, of envelope.RecordID, d *outgoing) error {
 	inputs := madeFrom(of)
-	inputs[records.InDigestMonth] = []string{d.cameUp.Format(records.DigestMonthLayout)}
+	marks.SetMonth(inputs, d.cameUp)
 	if d.sum > 0 {
 		inputs[records.InDigestSum] = d.sum
 	}

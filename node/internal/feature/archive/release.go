@@ -9,6 +9,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/api"
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/core/lookup"
+	"github.com/fengqiao/fengqiao/node/internal/core/marks"
 	"github.com/fengqiao/fengqiao/node/internal/core/matter"
 	"github.com/fengqiao/fengqiao/node/internal/core/policy"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
@@ -104,7 +105,10 @@ func heldDigest(v *view.Viewer, f lookup.Found) (*api.HeldDigest, error) {
 }
 
 // markedNote is a part of a decision.
-type markedNote struct{ mark, text string }
+type markedNote struct {
+	mark marks.Mark
+	text string
+}
 
 // review stores a decision and takes back the wording that it rejects, all or nothing.
 func (b *Archive) review(c *route.Call, id envelope.RecordID, in DigestRelease) (none route.None, err error) {
@@ -129,15 +133,15 @@ func (b *Archive) review(c *route.Call, id envelope.RecordID, in DigestRelease) 
 		if err != nil {
 			return none, err
 		}
-		d.Open = map[string]any{domain.InRelation: note.mark}
-		if note.mark == records.MarkDigestRead {
+		d.Open = note.mark.Values()
+		if note.mark == marks.DigestRead {
 			if d.Open[domain.InItem], err = b.countWithheld(r); err != nil {
 				return none, err
 			}
 		}
 		drafts = append(drafts, d)
 	}
-	if notes[0].mark != records.MarkDigestRead {
+	if notes[0].mark != marks.DigestRead {
 		back, err := b.takeBack(r)
 		if err != nil {
 			return none, err
@@ -164,7 +168,7 @@ func notesFor(v *view.Viewer, by policy.Caller, def *domain.Definition, r *domai
 	var notes []markedNote
 	withholds := in.Share != nil && !*in.Share
 	if withholds && (before.WithheldBy == "" || before.WithheldBy == domain.RoleMediator && !isMediator(by)) {
-		notes = append(notes, markedNote{records.MarkDigestWithheld, "本案摘要不供全县查阅。"})
+		notes = append(notes, markedNote{marks.DigestWithheld, "本案摘要不供全县查阅。"})
 	}
 	changes := after.Fingerprint() != before.Fingerprint()
 	if in.Seen != before.Fingerprint() && (changes || in.Correction == nil && !withholds) {
@@ -173,14 +177,14 @@ func notesFor(v *view.Viewer, by policy.Caller, def *domain.Definition, r *domai
 	confirms := !withholds && (in.Share != nil || in.Correction == nil) && !after.Shared()
 	// The county's box cannot mask this township's staff, so it would not arrive at the confirmed words by itself.
 	if changes || confirms && !after.Corrected && strings.Contains(after.Title+after.Facts+after.Terms, deidentify.Staff) {
-		notes = append(notes, markedNote{records.MarkDigestTitle, after.Title}, markedNote{records.MarkDigestFacts, after.Facts},
-			markedNote{records.MarkDigestTerms, after.Terms})
+		notes = append(notes, markedNote{marks.DigestTitle, after.Title}, markedNote{marks.DigestFacts, after.Facts},
+			markedNote{marks.DigestTerms, after.Terms})
 	}
 	if confirms {
 		if !mayShare(by, after) {
 			return nil, errNeedsOffice
 		}
-		notes = append(notes, markedNote{records.MarkDigestRead, "已审阅案件摘要，同意全县查阅（摘要校验码 " + after.Fingerprint() + "）。"})
+		notes = append(notes, markedNote{marks.DigestRead, "已审阅案件摘要，同意全县查阅（摘要校验码 " + after.Fingerprint() + "）。"})
 	}
 	return slices.DeleteFunc(notes, func(n markedNote) bool { return n.text == "" }), nil
 }
@@ -205,7 +209,7 @@ func corrected(v *view.Viewer, def *domain.Definition, r *domain.Record, in Dige
 // Once a case has a decision, an earlier wording cannot be shared again from its own page.
 func guardDecisions(t *matter.Turn, d *matter.Draft, r *domain.Record, wrong *errs.InputError) {
 	const zh, en = "请在案件页面按“审阅摘要”", "Use Read the digest on the case's page."
-	if records.IsDigestMark(records.Text(d.Values.Open[domain.InRelation])) {
+	if marks.In(d.Values.Open).DecidesDigest() {
 		wrong.Add("relation", "own_route", zh, en)
 	}
 	if d.Def.ID == records.KindDigest && d.Step.ID == stepShareAgain {
@@ -217,5 +221,5 @@ func guardDecisions(t *matter.Turn, d *matter.Draft, r *domain.Record, wrong *er
 }
 
 func isReviewed(r *domain.Record) bool {
-	return slices.ContainsFunc(r.Appended, func(e domain.Entry) bool { return records.IsDigestMark(records.MarkOf(e)) })
+	return slices.ContainsFunc(r.Appended, func(e domain.Entry) bool { return marks.Of(e).DecidesDigest() })
 }

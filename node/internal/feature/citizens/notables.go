@@ -11,6 +11,7 @@ import (
 	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/core/ledger"
+	"github.com/fengqiao/fengqiao/node/internal/core/marks"
 	"github.com/fengqiao/fengqiao/node/internal/core/matter"
 	"github.com/fengqiao/fengqiao/node/internal/core/policy"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
@@ -42,7 +43,7 @@ type question struct {
 func (q question) waits() bool { return !q.answered && !q.ended }
 
 func isQuestion(e domain.Entry) bool {
-	return e.Step == stepAskNotable && e.Inputs["relation"] == records.RelationQuestion &&
+	return e.Step == stepAskNotable && marks.OfAny(e) == marks.Question &&
 		slices.ContainsFunc(e.Sealed, isNote) && len(rowsAsked(e.Changed)) == 1
 }
 
@@ -62,7 +63,7 @@ func rowsAsked(paths []string) (rows []string) {
 
 // oneNotable refuses a question that would reach nobody.
 func oneNotable(_ *matter.Turn, d *matter.Draft, _ *domain.Record, wrong *errs.InputError) {
-	if d.Step.ID != stepAskNotable || d.Values.Open[domain.InRelation] != records.RelationQuestion || !hasText(d, domain.InNote) {
+	if d.Step.ID != stepAskNotable || marks.In(d.Values.Open) != marks.Question || !hasText(d, domain.InNote) {
 		return
 	}
 	var paths []string
@@ -105,7 +106,7 @@ func (b *Citizens) questionsOf(r *domain.Record) (all []question, err error) {
 			q.name, q.phone = records.Text(values[row+"who"]), wire.Mobile(records.Text(values[row+"phone"]))
 		}
 		q.answered = slices.ContainsFunc(slices.Concat(r.Steps, r.Appended), func(answer domain.Entry) bool {
-			return records.MarkOf(answer) == records.MarkNotable && answer.Inputs["round"] == e.At
+			return marks.Of(answer) == marks.Notable && answer.Inputs["round"] == e.At
 		})
 		q.ended = !stands || r.Has(row+"opinion") || b.isRestricted(r) || !records.IsOpen(def, r) || r.Custodian != tenant ||
 			b.now().Sub(time.UnixMilli(e.At)) > questionLife
@@ -162,7 +163,7 @@ func (b *Citizens) advised(ctx context.Context, box policy.Caller, r *domain.Rec
 	}
 	box.Key = a.key("opinion")
 	said := matter.Input{Note: integration.Plain(q.name+"："+a.Text, matter.MaxNote), Relay: matter.RelayedFromCitizen}
-	mark := map[string]any{domain.InRelation: records.MarkNotable, domain.InRound: q.asked.At}
+	mark := marks.Notable.With(map[string]any{domain.InRound: q.asked.At})
 	_, err = b.app.Commands.StepWith(ctx, box, r.ID, opinionSteps[r.Definition.ID], "", said, mark)
 	return refusedAsNotYet(err)
 }

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"github.com/fengqiao/fengqiao/node/domain"
+	"github.com/fengqiao/fengqiao/node/internal/core/marks"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
 	"github.com/fengqiao/fengqiao/node/internal/core/released"
 	"github.com/fengqiao/fengqiao/node/internal/lib/errs"
@@ -97,7 +98,7 @@ func (b *Citizens) addOwn(r *domain.Record, a *wire.Answer) (err error) {
 		var by string
 		var said portalText
 		switch {
-		case records.MarkOf(e) == records.MarkRated && r.Quotes(e.Op): // The step that entered the rating has a line.
+		case marks.Of(e) == marks.Rated && r.Quotes(e.Op): // The step that entered the rating has a line.
 			continue
 		case e.Step == stepMore:
 			what = domain.Text{ZH: "您补充了情况", EN: "You added something"}

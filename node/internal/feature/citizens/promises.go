@@ -10,6 +10,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/api"
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/core/lookup"
+	"github.com/fengqiao/fengqiao/node/internal/core/marks"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
 	"github.com/fengqiao/fengqiao/node/internal/core/view"
 	"github.com/fengqiao/fengqiao/node/internal/lib/clock"
@@ -113,7 +114,7 @@ func doneAt(told outward.Told) int64 {
 	if !told.Done() || len(told.Texts) == 0 {
 		return 0
 	}
-	if told.Final == nil && records.AnswerOf(*told.Ending).State == "" { // Under an earlier release, a reply was the only way to say so.
+	if told.Final == nil && marks.AnswerOf(*told.Ending).State == "" { // Under an earlier release, a reply was the only way to say so.
 		return told.Ending.At
 	}
 	for _, text := range told.Texts {

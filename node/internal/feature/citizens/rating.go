@@ -13,6 +13,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/core/intake"
 	"github.com/fengqiao/fengqiao/node/internal/core/ledger"
+	"github.com/fengqiao/fengqiao/node/internal/core/marks"
 	"github.com/fengqiao/fengqiao/node/internal/core/matter"
 	"github.com/fengqiao/fengqiao/node/internal/core/policy"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
@@ -67,7 +68,7 @@ func (b *Citizens) rate(ctx context.Context, caller policy.Caller, r *domain.Rec
 			return complete, err
 		}
 	}
-	open := map[string]any{domain.InRelation: records.MarkRated, domain.InReason: a.Rating}
+	open := marks.Rated.With(map[string]any{domain.InReason: a.Rating})
 	if ends, canRate := b.endings(r); canRate {
 		open[domain.InRound] = int64(len(ends))
 	}
@@ -105,7 +106,7 @@ func (b *Citizens) endings(r *domain.Record) (at []int64, canRate bool) {
 // pendingRating returns the newest note with a rating if no step has entered it.
 func pendingRating(r *domain.Record) (note domain.Entry, pending bool) {
 	for _, e := range r.Appended {
-		if records.MarkOf(e) == records.MarkRated && e.Actor.Role == domain.RoleBox && (!pending || e.At >= note.At) {
+		if marks.Of(e) == marks.Rated && e.Actor.Role == domain.RoleBox && (!pending || e.At >= note.At) {
 			note, pending = e, true
 		}
 	}

@@ -8,6 +8,7 @@ import (
 	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/core/ledger"
+	"github.com/fengqiao/fengqiao/node/internal/core/marks"
 	"github.com/fengqiao/fengqiao/node/internal/core/matter"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
 	"github.com/fengqiao/fengqiao/node/internal/lib/errs"
@@ -24,12 +25,12 @@ func informed(_ context.Context, d *matter.Draft, r *domain.Record) (map[string]
 		return nil, nil
 	}
 	ticket := r.Has("external_number") && records.FromOutside(r)
-	answer := records.ParseAnswerMark(d.Values.Open[records.InAnswerMark]).State
+	answer := marks.AnswerIn(d.Values.Open).State
 	reads := isFollowed(r) && !automaticReceipt(r) || ticket
-	if reads && answer == records.AnswerWaits && d.Values.Open[fieldInformed] != true {
+	if reads && answer == marks.AnswerWaits && d.Values.Open[fieldInformed] != true {
 		return map[string]any{fieldInformed: nil}, nil // The history will show whether the desk sends it.
 	}
-	return map[string]any{fieldInformed: reads && answer != records.AnswerDeclined || d.Values.Open[fieldInformed] == true}, nil
+	return map[string]any{fieldInformed: reads && answer != marks.AnswerDeclined || d.Values.Open[fieldInformed] == true}, nil
 }
 
 // citizenSources are the sources of the events that the answer rate counts.

@@ -11,6 +11,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/core/facts"
 	"github.com/fengqiao/fengqiao/node/internal/core/ledger"
 	"github.com/fengqiao/fengqiao/node/internal/core/lookup"
+	"github.com/fengqiao/fengqiao/node/internal/core/marks"
 	"github.com/fengqiao/fengqiao/node/internal/core/policy"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
 	"github.com/fengqiao/fengqiao/node/internal/core/view"
@@ -23,7 +24,7 @@ const mentionWaits = 30 * records.Day
 func since(v *view.Viewer) int64 { return v.Now - mentionWaits.Milliseconds() }
 
 func isMention(e domain.Entry) bool {
-	return e.Step == records.StepNote && !e.Withdrawn && records.MarkOf(e) == "" && len(records.SentTo(&e)) > 0
+	return e.Step == records.StepNote && !e.Withdrawn && marks.Of(e) == "" && len(records.SentTo(&e)) > 0
 }
 
 func readKey(message domain.Entry, target string, reader envelope.RecordID) string {
@@ -66,7 +67,7 @@ func (b *conversations) unread(v *view.Viewer, f lookup.Found) (out []mention, e
 func answered(p *policy.Policy, r *domain.Record, m mention) bool {
 	return slices.ContainsFunc(r.Appended, func(e domain.Entry) bool {
 		return e.Step == records.StepNote && e.At > m.message.At && !e.Actor.User.IsZero() && e.Actor.User != m.message.Actor.User &&
-			records.MarkOf(e) == "" && domain.IsOffice(p, e.Actor, m.target)
+			marks.Of(e) == "" && domain.IsOffice(p, e.Actor, m.target)
 	})
 }
 

@@ -7,6 +7,7 @@ import (
 
 	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/node/domain"
+	"github.com/fengqiao/fengqiao/node/internal/core/marks"
 	"github.com/fengqiao/fengqiao/node/internal/core/matter"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
 	"github.com/fengqiao/fengqiao/node/internal/core/route"
@@ -98,7 +99,7 @@ func (b *conversations) post(c *route.Call, id envelope.RecordID, in NewMessage)
 
 // guardMentions checks the readers again in the writer's turn, and also for a note that comes through the route of all steps.
 func guardMentions(t *matter.Turn, d *matter.Draft, r *domain.Record, wrong *errs.InputError) {
-	if r == nil || d.Step.ID != records.StepNote || d.Open[domain.InRelation] != nil {
+	if r == nil || d.Step.ID != records.StepNote || marks.In(d.Open) != "" {
 		return
 	}
 	given, _ := d.Values.Open[domain.InTargets].([]string)

@@ -8,6 +8,7 @@ import (
 
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/core/lookup"
+	"github.com/fengqiao/fengqiao/node/internal/core/marks"
 	"github.com/fengqiao/fengqiao/node/internal/core/policy"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
 	"github.com/fengqiao/fengqiao/node/internal/core/view"
@@ -34,7 +35,7 @@ type news struct {
 
 // saysSomething reports whether an entry has words for colleagues, or changes what they have to do.
 func saysSomething(def *domain.Definition, e domain.Entry) bool {
-	if e.Inputs["import"] != nil || records.SaysOfErasing(&e) != "" {
+	if e.Inputs["import"] != nil || marks.SaysOfErasing(&e) != "" {
 		return false
 	}
 	if def.Family == domain.FamilyNotice || domain.IsResponse(def) { // Their many steps have their own places on the page.
@@ -42,15 +43,15 @@ func saysSomething(def *domain.Definition, e domain.Entry) bool {
 	}
 	switch e.Effect {
 	case domain.Create, domain.Restate, domain.Attach, domain.LinkTo:
-		return records.MarkOf(e) == records.MarkNotable // On a project it is a restatement.
+		return marks.Of(e) == marks.Notable // On a project it is a restatement.
 	case domain.Urge, domain.Amend, domain.Extend, domain.Suspend, domain.Resume, domain.IssueCard:
 		return !e.Actor.User.IsZero()
 	}
-	spoken := []string{"", records.MarkCalledAgain, records.MarkWarningState, records.MarkNotable, records.MarkHasOutcome,
-		records.MarkCardAnswered, records.MarkTakenBack, records.MarkWording, records.MarkRemark}
+	spoken := []marks.Mark{"", marks.CalledAgain, marks.WarningState, marks.Notable, marks.HasOutcome,
+		marks.CardAnswered, marks.TakenBack, marks.Wording, marks.Remark}
 	for _, field := range e.Sealed {
 		if field.Path == domain.InNote {
-			return slices.Contains(spoken, records.MarkOf(e))
+			return slices.Contains(spoken, marks.Of(e))
 		}
 	}
 	return false
@@ -129,7 +130,7 @@ func newsOn(p *policy.Policy, def *domain.Definition, r *domain.Record) (all []n
 		if isMessage(*e) && !isMention(*e) && e.At >= closed {
 			n.to = members
 		}
-		if supervisedResult || records.MarkOf(*e) == records.MarkCardAnswered || n.to != nil && e.Actor.Organisation != r.Custodian {
+		if supervisedResult || marks.Of(*e) == marks.CardAnswered || n.to != nil && e.Actor.Organisation != r.Custodian {
 			n.to = append(slices.Clip(n.to), supervisors(r, e.At)...)
 		}
 		all = append(all, n)
@@ -197,7 +198,7 @@ func sentence(v *view.Viewer, f lookup.Found, n news) (string, error) {
 		return "", err
 	}
 	head := told.Title
-	if n.Step == records.StepNote && records.MarkOf(*n.Entry) == "" {
+	if n.Step == records.StepNote && marks.Of(*n.Entry) == "" {
 		head = v.Say("留言", "Message")
 	}
 	if n.takenFrom != "" {

@@ -7,6 +7,7 @@ import (
 	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/core/intake"
+	"github.com/fengqiao/fengqiao/node/internal/core/marks"
 	"github.com/fengqiao/fengqiao/node/internal/core/matter"
 	"github.com/fengqiao/fengqiao/node/internal/core/policy"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
@@ -75,15 +76,15 @@ func (s *service) convertAlongside(c policy.Caller, r *domain.Record, stepID str
 		return nil, err
 	}
 	if stepID == stepJoin && len(others) > 0 {
-		others[0].Open = records.Tie(records.MarkSameAs, r.ID)
+		others[0].Open = marks.Tie(marks.SameAs, r.ID)
 	}
 	in.Note = "已" + d.Step.Title.ZH + "，本件照常办理。" + in.Note
-	tie, err := s.tie(c, r, stepID, in, records.Tie(records.MarkAlongside, successor))
+	tie, err := s.tie(c, r, stepID, in, marks.Tie(marks.Alongside, successor))
 	if err != nil {
 		return nil, err
 	}
 	tie.Open[domain.InStep] = stepID
-	tie.Open[domain.InRound] = int64(len(records.Ties(r, records.MarkAlongside))) // See guardDispatch.
+	tie.Open[domain.InRound] = int64(len(records.Ties(r, marks.Alongside))) // See guardDispatch.
 	return append([]*matter.Draft{tie}, others...), nil
 }
 
@@ -97,8 +98,7 @@ func (s *service) tie(c policy.Caller, r *domain.Record, stepID string, in matte
 	if !known {
 		return nil, errs.ErrState
 	}
-	answerMark, _ := d.Values.Open[domain.InClocks].([]string)
-	tie[domain.InClocks] = append(answerMark, records.TieWord)
+	marks.KeepAnswer(tie, d.Values.Open)
 	d.Step, d.Open = note, tie
 	return d, nil
 }
@@ -126,8 +126,8 @@ func (s *service) noteOutcome(ctx context.Context, source, successor *domain.Rec
 	id, _ := records.Alongside(source)
 	const none = "none"
 	told, now, text := none, none, kind.Title.ZH+"的结果已撤销，仍在办理。"
-	for _, e := range records.Ties(source, records.MarkHasOutcome) {
-		if _, other := records.TieOf(e); other == id {
+	for _, e := range records.Ties(source, marks.HasOutcome) {
+		if _, other := marks.TieOf(e); other == id {
 			told = records.Text(e.Inputs["quote"])
 		}
 	}
@@ -150,12 +150,12 @@ func (s *service) noteOutcome(ctx context.Context, source, successor *domain.Rec
 		}
 		text += why
 		alarm := matter.Alarm{Reason: reasonTurnedAway, Level: 3, Record: source.ID, Target: source.Custodian, For: source.Custodian,
-			Round: int64(len(records.Ties(source, records.MarkHasOutcome)))}
+			Round: int64(len(records.Ties(source, marks.HasOutcome)))}
 		if err := s.app.Intake.RaiseOnce(ctx, alarm); err != nil {
 			return err
 		}
 	}
-	tie := records.Tie(records.MarkHasOutcome, id)
+	tie := marks.Tie(marks.HasOutcome, id)
 	tie[domain.InQuote] = now
 	box := s.app.Commands.SystemCaller(source.Custodian)
 	_, err = s.app.Commands.StepWith(ctx, box, source.ID, intake.StepSignal, "", matter.Input{Note: text}, tie)

@@ -10,6 +10,7 @@ import (
 
 	"github.com/fengqiao/fengqiao/node/api"
 	"github.com/fengqiao/fengqiao/node/domain"
+	"github.com/fengqiao/fengqiao/node/internal/core/marks"
 	"github.com/fengqiao/fengqiao/node/internal/core/matter"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
 	"github.com/fengqiao/fengqiao/node/internal/core/view"
@@ -103,7 +104,7 @@ func TestAConversionLeavesAUnitAtWork(t *testing.T) {
 		t.Fatal(err)
 	}
 	b.Advance(time.Second)
-	if told := records.Ties(b.MustRecord(r.ID), records.MarkHasOutcome); len(told) != 2 {
+	if told := records.Ties(b.MustRecord(r.ID), marks.HasOutcome); len(told) != 2 {
 		t.Errorf("an outcome and its undoing left %d notes", len(told))
 	}
 	alongside(b, "station", send(b, call(b, nil)), "to_mediation", nil)
@@ -271,7 +272,7 @@ func TestASplitMakesOnePartWithTheCaller(t *testing.T) {
 	if _, err := b.Step(t.Context(), b.People["station"], r.ID, "split", "", in); !errors.Is(err, errs.ErrForbidden) {
 		t.Errorf("a unit splits its matter: %v", err)
 	}
-	typed := matter.Input{Note: "备注", Inputs: values{"relation": records.MarkSplit, "record": call(b, nil).ID.String()}}
+	typed := matter.Input{Note: "备注", Inputs: values{"relation": string(marks.Split), "record": call(b, nil).ID.String()}}
 	if after, err := b.Step(t.Context(), b.People["station"], r.ID, "note", "", typed); err != nil || len(records.Parts(after)) > 0 {
 		t.Errorf("a typed note makes a part, or is refused: %v", err)
 	}

@@ -14,6 +14,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/app"
 	"github.com/fengqiao/fengqiao/node/internal/core/jobs"
 	"github.com/fengqiao/fengqiao/node/internal/core/ledger"
+	"github.com/fengqiao/fengqiao/node/internal/core/marks"
 	"github.com/fengqiao/fengqiao/node/internal/core/matter"
 	"github.com/fengqiao/fengqiao/node/internal/core/policy"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
@@ -89,7 +90,7 @@ func (s *service) eachAlongside(id envelope.RecordID, visit func(*domain.Record)
 	if err != nil {
 		return ignoreMissing(err)
 	}
-	sources := records.Tied(successor, records.MarkSameAs)
+	sources := records.Tied(successor, marks.SameAs)
 	if origin, relation := records.Origin(successor); relation == records.RelationConvertedFrom && !slices.Contains(sources, origin) {
 		sources = append(sources, origin)
 	}

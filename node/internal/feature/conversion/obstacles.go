@@ -8,6 +8,7 @@ import (
 	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/core/lookup"
+	"github.com/fengqiao/fengqiao/node/internal/core/marks"
 	"github.com/fengqiao/fengqiao/node/internal/core/matter"
 	"github.com/fengqiao/fengqiao/node/internal/core/policy"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
@@ -36,8 +37,8 @@ func guardDispatch(d *matter.Draft, r *domain.Record, wrong *errs.InputError) {
 		wrong.Add("step", "at_work", "这一件已有单位在办，或是特急，请在事项页面上重新转办",
 			"A unit has this matter by now, or it is an emergency. Convert it again on its page.")
 	}
-	if d.Open[domain.InRelation] == records.MarkAlongside &&
-		(r.State == domain.StateConverted || d.Open[domain.InRound] != int64(len(records.Ties(r, records.MarkAlongside)))) {
+	if marks.In(d.Open) == marks.Alongside &&
+		(r.State == domain.StateConverted || d.Open[domain.InRound] != int64(len(records.Ties(r, marks.Alongside)))) {
 		wrong.Add("step", "converted", convertedText.ZH, convertedText.EN)
 	}
 }

@@ -13,6 +13,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/app"
 	"github.com/fengqiao/fengqiao/node/internal/core/intake"
+	"github.com/fengqiao/fengqiao/node/internal/core/marks"
 	"github.com/fengqiao/fengqiao/node/internal/core/matter"
 	"github.com/fengqiao/fengqiao/node/internal/core/policy"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
@@ -36,7 +37,7 @@ func (s *service) companions(c policy.Caller, d *matter.Draft, r *domain.Record)
 
 // successorID is the same at every box, so that a conversion which is repeated after a seat has moved opens no second matter.
 func successorID(source *domain.Record, kind string) envelope.RecordID {
-	earlier := len(records.Ties(source, records.MarkAlongside))
+	earlier := len(records.Ties(source, marks.Alongside))
 	for _, e := range source.Steps {
 		if e.To == domain.StateConverted && e.From != e.To {
 			earlier++

@@ -7,6 +7,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/app"
 	"github.com/fengqiao/fengqiao/node/internal/core/ledger"
+	"github.com/fengqiao/fengqiao/node/internal/core/marks"
 	"github.com/fengqiao/fengqiao/node/internal/core/matter"
 	"github.com/fengqiao/fengqiao/node/internal/core/policy"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
@@ -55,7 +56,7 @@ func (s *service) tellPetition(ctx context.Context, r *domain.Record) error {
 	}
 	petition, err := s.app.Records.Record(id)
 	if err != nil || petition.Definition.ID != records.KindPetition || petition.Erased || petition.Refused ||
-		!s.app.Node.HoldsSeat(petition.Custodian) || slices.Contains(records.Tied(petition, records.MarkHasOutcome), r.ID) {
+		!s.app.Node.HoldsSeat(petition.Custodian) || slices.Contains(records.Tied(petition, marks.HasOutcome), r.ID) {
 		return ignoreMissing(err)
 	}
 	kind, _ := s.app.Node.Policy().Definition(r.Definition) // The caller has found it.
@@ -64,7 +65,7 @@ func (s *service) tellPetition(ctx context.Context, r *domain.Record) error {
 		return err
 	}
 	_, err = s.app.Commands.StepWith(ctx, s.app.Commands.SystemCaller(petition.Custodian), id, records.StepSignal, "",
-		matter.Input{Note: "调委会没有调解，已退回。" + why}, records.Tie(records.MarkHasOutcome, r.ID))
+		matter.Input{Note: "调委会没有调解，已退回。" + why}, marks.Tie(marks.HasOutcome, r.ID))
 	return err
 }
 

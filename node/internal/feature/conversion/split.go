@@ -9,6 +9,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/core/intake"
 	"github.com/fengqiao/fengqiao/node/internal/core/lookup"
+	"github.com/fengqiao/fengqiao/node/internal/core/marks"
 	"github.com/fengqiao/fengqiao/node/internal/core/matter"
 	"github.com/fengqiao/fengqiao/node/internal/core/policy"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
@@ -67,7 +68,7 @@ func (s *service) split(c policy.Caller, def *domain.Definition, r *domain.Recor
 	}
 	part.Open = map[string]any{domain.InRecord: r.ID.String(), domain.InRelation: records.RelationSplitFrom}
 	note := matter.Input{Note: "另一项诉求已拆分出去，单独办理。" + in.Note}
-	tie, err := s.tie(c, r, records.StepNote, note, records.Tie(records.MarkSplit, part.Record))
+	tie, err := s.tie(c, r, records.StepNote, note, marks.Tie(marks.Split, part.Record))
 	if err != nil {
 		return nil, err
 	}
@@ -77,7 +78,7 @@ func (s *service) split(c policy.Caller, def *domain.Definition, r *domain.Recor
 		if err != nil {
 			return nil, err
 		}
-		wording.Open = map[string]any{domain.InRelation: records.MarkWording}
+		wording.Open = marks.Wording.Values()
 		drafts = append(drafts, wording)
 	}
 	for _, next := range then {
@@ -154,6 +155,6 @@ func (s *service) offerSplit(v *view.Viewer, f lookup.Found, out *api.Record) {
 // annotateParts links a call to its parts.
 func annotateParts(v *view.Viewer, f lookup.Found, out *api.Record) {
 	for _, id := range records.Parts(f.Record) {
-		out.Links = append(out.Links, v.Link(id, records.MarkSplit)...)
+		out.Links = append(out.Links, v.Link(id, string(marks.Split))...)
 	}
 }

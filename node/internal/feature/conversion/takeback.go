@@ -7,6 +7,7 @@ import (
 	"sort"
 
 	"github.com/fengqiao/fengqiao/node/domain"
+	"github.com/fengqiao/fengqiao/node/internal/core/marks"
 	"github.com/fengqiao/fengqiao/node/internal/core/matter"
 	"github.com/fengqiao/fengqiao/node/internal/core/policy"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
@@ -30,7 +31,7 @@ func (s *service) takeBackAlongside(c policy.Caller, r *domain.Record, in matter
 	if !found || !s.app.Node.HoldsSeat(r.Custodian) {
 		return nil, nil
 	}
-	tie, err := s.tie(c, r, stepComeBack, in, records.Tie(records.MarkTakenBack, successor))
+	tie, err := s.tie(c, r, stepComeBack, in, marks.Tie(marks.TakenBack, successor))
 	if err != nil {
 		return nil, err
 	}
@@ -51,7 +52,7 @@ func (s *service) release(d *matter.Draft, source *domain.Record) (drafts []*mat
 			return nil, err
 		}
 		for _, note := range notes {
-			note.Open = records.Tie(records.MarkTakenBack, source.ID)
+			note.Open = marks.Tie(marks.TakenBack, source.ID)
 		}
 		drafts, id = append(drafts, notes...), successor.Parent
 	}
@@ -103,7 +104,7 @@ func untouched(r *domain.Record) bool {
 	moved := func(e domain.Entry) bool { return e.Effect != domain.Restate && e.Effect != domain.Renumber }
 	added := func(e domain.Entry) bool {
 		return !e.Actor.User.IsZero() && e.Effect != domain.Urge ||
-			e.Effect == domain.Note && records.MarkOf(e) != records.MarkTakenBack && !cameWith(r, e)
+			e.Effect == domain.Note && marks.Of(e) != marks.TakenBack && !cameWith(r, e)
 	}
 	return relation == records.RelationConvertedFrom && !r.Erased && !r.Refused &&
 		!slices.ContainsFunc(r.Steps[1:], moved) && !slices.ContainsFunc(r.Appended, added)
@@ -128,8 +129,8 @@ func (s *service) canTakeIn(source, successor *domain.Record) bool {
 // retire ends a successor whose source was taken back, unless somebody has worked on it.
 func (s *service) retire(ctx context.Context, r *domain.Record) error {
 	source, _ := records.Origin(r)
-	released := slices.ContainsFunc(records.Ties(r, records.MarkTakenBack), func(e *domain.Entry) bool {
-		_, other := records.TieOf(e)
+	released := slices.ContainsFunc(records.Ties(r, marks.TakenBack), func(e *domain.Entry) bool {
+		_, other := marks.TieOf(e)
 		return other == source
 	})
 	if !released || !untouched(r) || !s.app.Node.HoldsSeat(r.Custodian) {

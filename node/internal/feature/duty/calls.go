@@ -13,6 +13,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/api"
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/core/lookup"
+	"github.com/fengqiao/fengqiao/node/internal/core/marks"
 	"github.com/fengqiao/fengqiao/node/internal/core/matter"
 	"github.com/fengqiao/fengqiao/node/internal/core/policy"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
@@ -194,12 +195,12 @@ func (b *Duty) tellUnit(
 			return err
 		}
 	}
-	note := records.CopiedAddition(call, lead, firstRunes(words, longestCopy))
+	note := marks.CopiedAddition(call, lead, firstRunes(words, longestCopy))
 	if in.Fields[records.FieldRestricted] == matter.Informed || in.Fields[fieldClass] == classAccusation {
 		note = v.Say("又有人检举，见归并件", "Another informer came. See the merged matter.")
 	}
 	in.Fields, in.Note = nil, note
-	again := map[string]any{domain.InRelation: records.MarkCalledAgain, domain.InRecord: call.ID.String()}
+	again := marks.CalledAgain.With(map[string]any{domain.InRecord: call.ID.String()})
 	if lead, err = b.app.Commands.StepWith(ctx, keyed(v.Caller, call, "note"), id, records.StepNote, "", in, again); err != nil {
 		return err
 	}

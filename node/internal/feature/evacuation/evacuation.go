@@ -16,6 +16,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/app"
 	"github.com/fengqiao/fengqiao/node/internal/core/catalog"
 	"github.com/fengqiao/fengqiao/node/internal/core/jobs"
+	"github.com/fengqiao/fengqiao/node/internal/core/marks"
 	"github.com/fengqiao/fengqiao/node/internal/core/matter"
 	"github.com/fengqiao/fengqiao/node/internal/core/policy"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
@@ -127,14 +128,14 @@ func (f evacuations) purge(ctx context.Context, list *domain.Record) error {
 // count writes the sum of the ticks into a response. Ticks that come late from a phone count after its end, too.
 func (f evacuations) count(ctx context.Context, response *domain.Record, counts incident.Counts) error {
 	recently := slices.ContainsFunc(response.Steps, func(e domain.Entry) bool {
-		return records.MarkOf(e) == records.MarkEvacuated && f.now()-e.At < countPause.Milliseconds()
+		return marks.Of(e) == marks.Evacuated && f.now()-e.At < countPause.Milliseconds()
 	})
 	// A sum without an unread list would lose its people.
 	if !counts.Ticked || counts.Unread > 0 || recently || response.Open[fieldMoved] == counts.Moved {
 		return nil
 	}
 	_, err := f.app.Commands.StepWith(ctx, f.app.Commands.SystemCaller(response.Custodian), response.ID, records.StepRestate, "",
-		matter.Input{Fields: map[string]any{fieldMoved: counts.Moved}}, map[string]any{domain.InRelation: records.MarkEvacuated})
+		matter.Input{Fields: map[string]any{fieldMoved: counts.Moved}}, marks.Evacuated.Values())
 	return err
 }
 

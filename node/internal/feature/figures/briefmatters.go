@@ -12,6 +12,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/core/figure"
 	"github.com/fengqiao/fengqiao/node/internal/core/ledger"
 	"github.com/fengqiao/fengqiao/node/internal/core/lookup"
+	"github.com/fengqiao/fengqiao/node/internal/core/marks"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
 	"github.com/fengqiao/fengqiao/node/internal/core/released"
 	"github.com/fengqiao/fengqiao/node/internal/core/view"
@@ -180,7 +181,7 @@ func (w *briefing) supervisionOf(f lookup.Found) (last []supervision) {
 		switch {
 		case records.DemandsAnswer(e) && ours && e.At < w.period.add(1).To.End():
 			last = []supervision{{Found: f, card: e}}
-		case records.MarkOf(e) == records.MarkCardAnswered && last != nil:
+		case marks.Of(e) == marks.CardAnswered && last != nil:
 			last[0].answer = e
 		case e.Effect == domain.LiftCard && last != nil && sameCard(e, last[0].card):
 			last = nil

@@ -11,6 +11,7 @@ import (
 
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/core/intake"
+	"github.com/fengqiao/fengqiao/node/internal/core/marks"
 	"github.com/fengqiao/fengqiao/node/internal/core/matter"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
 	"github.com/fengqiao/fengqiao/node/internal/core/route"
@@ -165,7 +166,7 @@ func TestMergedReporterRates(t *testing.T) {
 	b.Take("duty", first, "rate", matter.Input{Fields: values{"rating": "satisfied"}})
 	// This is the note that every release writes for a rating on a merged matter.
 	_, err := b.Matters.StepWith(t.Context(), b.Ledger.SystemCaller(fixture.Fengqiao), second.ID, intake.StepToldMore, "",
-		matter.Input{Note: "评价：不满意。"}, values{domain.InRelation: records.MarkRated, domain.InReason: "dissatisfied"})
+		matter.Input{Note: "评价：不满意。"}, values{domain.InRelation: string(marks.Rated), domain.InReason: "dissatisfied"})
 	fixture.Must(t, err)
 	expectFigure(b, "satisfaction", march, "1/2")
 	expectUnit(b, "rated", march, fixture.Station)

@@ -8,6 +8,7 @@ import (
 
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/core/agreements"
+	"github.com/fengqiao/fengqiao/node/internal/core/marks"
 	"github.com/fengqiao/fengqiao/node/internal/core/matter"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
 	"github.com/fengqiao/fengqiao/node/internal/lib/errs"
@@ -110,7 +111,7 @@ func lastAuthority(r *domain.Record, role string) (a authority) {
 			break
 		}
 		a.current = a.current && !changesMembers(e.Changed, side)
-		a.used = a.used || e.Step == "agree_written" || e.Step == "agree_oral" || e.Inputs["relation"] == agreements.MarkCorrectionSigned
+		a.used = a.used || e.Step == "agree_written" || e.Step == "agree_oral" || marks.OfAny(e) == marks.CorrectionSigned
 	}
 	return a
 }
@@ -124,7 +125,7 @@ func changesMembers(changed, side []string) bool {
 
 // guardAuthority refuses a representative's signature for somebody whose authority names other people.
 func guardAuthority(_ *matter.Turn, d *matter.Draft, r *domain.Record, wrong *errs.InputError) {
-	signs := d.Step.ID == "agree_written" || d.Values.Open[domain.InRelation] == agreements.MarkCorrectionSigned
+	signs := d.Step.ID == "agree_written" || marks.In(d.Values.Open) == marks.CorrectionSigned
 	if d.Def.ID != records.KindMediation || !signs || r == nil {
 		return
 	}

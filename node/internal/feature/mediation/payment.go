@@ -8,6 +8,7 @@ import (
 
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/core/agreements"
+	"github.com/fengqiao/fengqiao/node/internal/core/marks"
 	"github.com/fengqiao/fengqiao/node/internal/core/matter"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
 )
@@ -36,14 +37,14 @@ func (p *plan) payment() {
 	switch updates := b.Updates(); {
 	case len(updates) == 0 && p.record.State == "performing":
 	case !staysBroken && len(p.record.Items("instalments")) > 0 && p.fits("pay"):
-		p.steps = append(p.steps, matter.PlannedStep{Step: "pay", Input: matter.Input{Fields: updates, Inputs: marked(agreements.MarkBalance)}})
+		p.steps = append(p.steps, matter.PlannedStep{Step: "pay", Input: matter.Input{Fields: updates, Inputs: marks.Balance.Inputs()}})
 	case len(updates) > 0:
-		p.steps = append(p.steps, matter.PlannedStep{Step: "amend", Input: amendment(agreements.MarkBalance, updates)})
+		p.steps = append(p.steps, matter.PlannedStep{Step: "amend", Input: amendment(marks.Balance, updates)})
 	case !staysBroken && p.fits("perform_part"):
 		p.take("perform_part", nil)
 	}
 	p.file("file", agreements.DocProof, item, proof) // It comes last, so that nobody can take back half of the form.
-	maps.Copy(p.steps[len(p.steps)-1].Input.Inputs, marked(agreements.MarkPayment))
+	maps.Copy(p.steps[len(p.steps)-1].Input.Inputs, marks.Payment.Inputs())
 }
 
 // payRest gives the open instalments the day on which the whole agreement was performed.
@@ -76,17 +77,17 @@ func (p *plan) nameInProof(proof values, at, key, verb string) {
 	}
 }
 
-func marked(mark string) values { return values{"relation": mark} }
-
-func amendment(mark string, fields values) matter.Input {
-	return matter.Input{Fields: fields, Inputs: values{"relation": mark, "reason": "supplement"}}
+func amendment(mark marks.Mark, fields values) matter.Input {
+	inputs := mark.Inputs()
+	inputs["reason"] = "supplement"
+	return matter.Input{Fields: fields, Inputs: inputs}
 }
 
 // afterProof returns the updates that follow when a proof is filed, corrected or voided in the dossier.
 func afterProof(d *matter.Draft, r *domain.Record) values {
 	e, after := entryOf(d, r), r.Clone()
 	document, item := agreements.DocumentOf(d.Def, e)
-	if e.Inputs["relation"] != nil || records.AwaitsOutcome(r.State) || !records.IsOpen(d.Def, r) || r.Has("performed_on") ||
+	if marks.OfAny(e) != "" || records.AwaitsOutcome(r.State) || !records.IsOpen(d.Def, r) || r.Has("performed_on") ||
 		document != agreements.DocProof && !agreements.ChangesUnder(e, "documents/"+agreements.DocProof+"/") {
 		return nil
 	}

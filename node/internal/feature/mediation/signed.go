@@ -10,6 +10,7 @@ import (
 
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/core/agreements"
+	"github.com/fengqiao/fengqiao/node/internal/core/marks"
 	"github.com/fengqiao/fengqiao/node/internal/core/matter"
 	"github.com/fengqiao/fengqiao/node/internal/core/policy"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
@@ -37,7 +38,7 @@ func whyFinal(def *domain.Definition, r *domain.Record, last agreements.Agreemen
 func (p *plan) correction() {
 	b := agreements.BalanceOf(p.def, p.record)
 	signs, drops := p.confirmed("signed"), p.confirmed("drop")
-	fields, mark := values{"mediator_signed": true, "stamped": true}, agreements.MarkCorrectionSigned
+	fields, mark := values{"mediator_signed": true, "stamped": true}, marks.CorrectionSigned
 	switch {
 	case signs == drops:
 		p.wrong.Add("signed", "required", "请确认已签字盖章，或者放弃更正稿", "Confirm the signatures and the seal, or drop the draft.")
@@ -52,7 +53,7 @@ func (p *plan) correction() {
 		}
 		b.ReadPlan(p.record)
 	default:
-		fields, mark = p.signedTerms(), agreements.MarkCorrectionDropped
+		fields, mark = p.signedTerms(), marks.CorrectionDropped
 		b.Record = p.record.Clone()
 		maps.Copy(b.Record.Open, fields)
 	}
@@ -121,7 +122,7 @@ func guardSigned(_ *matter.Turn, d *matter.Draft, r *domain.Record, wrong *errs.
 	}
 	e := entryOf(d, r)
 	document, _ := agreements.DocumentOf(d.Def, e)
-	signs, drops := e.Inputs["relation"] == agreements.MarkCorrectionSigned, e.Inputs["relation"] == agreements.MarkCorrectionDropped
+	signs, drops := marks.OfAny(e) == marks.CorrectionSigned, marks.OfAny(e) == marks.CorrectionDropped
 	writes := document == agreements.DocAgreement || agreements.ChangesUnder(e, "documents/agreement/")
 	if !signs && !drops && !writes && e.Step != "agree_written" {
 		return
@@ -150,7 +151,7 @@ func (s *service) numberAndSigners(_ context.Context, d *matter.Draft, r *domain
 	if d.Def.ID != records.KindMediation || r == nil {
 		return nil, nil
 	}
-	if d.Step.ID == "agree_written" || d.Step.ID == "agree_oral" || d.Values.Open[domain.InRelation] == agreements.MarkCorrectionSigned {
+	if d.Step.ID == "agree_written" || d.Step.ID == "agree_oral" || marks.In(d.Values.Open) == marks.CorrectionSigned {
 		if number := agreements.Of(d.Def, r).NextNumber(r); number != "" {
 			out = values{domain.InAlias: number}
 		}
@@ -180,9 +181,9 @@ func (s *service) followDocument(c policy.Caller, d *matter.Draft, r *domain.Rec
 	if d.Def.ID != records.KindMediation || r == nil {
 		return nil, nil
 	}
-	in := amendment(agreements.MarkBalance, afterProof(d, r))
+	in := amendment(marks.Balance, afterProof(d, r))
 	if document, _ := agreements.DocumentOf(d.Def, entryOf(d, r)); document == agreements.DocAgreement && records.AwaitsOutcome(r.State) {
-		in = amendment(agreements.MarkSignAgain, leftOver(d.Def, r))
+		in = amendment(marks.SignAgain, leftOver(d.Def, r))
 	}
 	if len(in.Fields) == 0 {
 		return nil, nil

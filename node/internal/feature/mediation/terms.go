@@ -8,6 +8,7 @@ import (
 
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/core/agreements"
+	"github.com/fengqiao/fengqiao/node/internal/core/marks"
 	"github.com/fengqiao/fengqiao/node/internal/core/matter"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
 	"github.com/fengqiao/fengqiao/node/internal/lib/dossier"
@@ -56,7 +57,7 @@ func checkSum(terms string, total int64, wrong *errs.InputError) {
 
 // checkSignedSum checks the sum again when the signatures are recorded, since it can be amended after the form. It computes nothing.
 func (s *service) checkSignedSum(_ context.Context, d *matter.Draft, r *domain.Record) (values, error) {
-	signs := d.Step.ID == "agree_written" || d.Values.Open[domain.InRelation] == agreements.MarkCorrectionSigned
+	signs := d.Step.ID == "agree_written" || marks.In(d.Values.Open) == marks.CorrectionSigned
 	if d.Def.ID != records.KindMediation || r == nil || !signs || !agreements.Of(d.Def, r).Drafted {
 		return nil, nil
 	}

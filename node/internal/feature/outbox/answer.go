@@ -5,6 +5,7 @@ import (
 
 	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/node/domain"
+	"github.com/fengqiao/fengqiao/node/internal/core/marks"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
 	"github.com/fengqiao/fengqiao/node/internal/core/released"
 	"github.com/fengqiao/fengqiao/node/internal/lib/errs"
@@ -57,7 +58,7 @@ func (b *Outbox) finalTexts(ticket *domain.Record) (texts []*outward.Text, err e
 }
 
 func (b *Outbox) unmarkedResult(r *domain.Record) (*outward.Text, error) {
-	if r.Merged() && records.AnswerOf(records.LastStep(r, string(domain.MergeInto))).State != "" {
+	if r.Merged() && marks.AnswerOf(records.LastStep(r, string(domain.MergeInto))).State != "" {
 		return nil, nil // The other matter may have ended before anybody followed it.
 	}
 	lead, err := b.integrations.Leading(r)

@@ -13,6 +13,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/app"
 	"github.com/fengqiao/fengqiao/node/internal/core/jobs"
 	"github.com/fengqiao/fengqiao/node/internal/core/lookup"
+	"github.com/fengqiao/fengqiao/node/internal/core/marks"
 	"github.com/fengqiao/fengqiao/node/internal/core/matter"
 	"github.com/fengqiao/fengqiao/node/internal/core/policy"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
@@ -98,7 +99,7 @@ func (b *Outbox) draftInterim(c policy.Caller, r *domain.Record, step, words str
 		return nil, err
 	}
 	successor, _ := records.Successor(r)
-	d.Open = records.Tie(records.MarkInterim, successor)
+	d.Open = marks.Tie(marks.Interim, successor)
 	d.Open[domain.InRound] = r.Int(records.FieldSourceDue)
 	return d, nil
 }

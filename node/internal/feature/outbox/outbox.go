@@ -22,6 +22,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/core/jobs"
 	"github.com/fengqiao/fengqiao/node/internal/core/ledger"
 	"github.com/fengqiao/fengqiao/node/internal/core/localdb"
+	"github.com/fengqiao/fengqiao/node/internal/core/marks"
 	"github.com/fengqiao/fengqiao/node/internal/core/matter"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
 	"github.com/fengqiao/fengqiao/node/internal/lib/dial"
@@ -288,7 +289,7 @@ func (b *Outbox) queue(ctx context.Context, s *integration.System, id envelope.R
 	if err != nil {
 		return err
 	}
-	ids = append(append(ids, id), records.Tied(r, records.MarkTwin)...)
+	ids = append(append(ids, id), records.Tied(r, marks.Twin)...)
 	switch {
 	case r.IsFact():
 		fact := r.Fact()

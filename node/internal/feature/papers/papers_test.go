@@ -325,12 +325,12 @@ func TestAPaperLeavesOutAnUnknownEntry(t *testing.T) {
 	r := b.NewEvent("duty", "路灯坏了")
 	_, err := b.DeclareVisits().Write(t.Context(), b.People["duty"], r.ID, apptest.Visit{Said: "闸门锈死"})
 	fixture.Must(t, err)
-	if !strings.Contains(printed(b, "duty", r, "event_sheet"), "走访") {
+	if !strings.Contains(printed(b, "duty", r, "sheet"), "走访") {
 		t.Error("the paper lacks an entry that this release knows")
 	}
 	b.Stop()
 	b.Start()
-	if paper := printed(b, "duty", r, "event_sheet"); strings.Contains(paper, "test.visit") || strings.Contains(paper, "闸门锈死") {
+	if paper := printed(b, "duty", r, "sheet"); strings.Contains(paper, "test.visit") || strings.Contains(paper, "闸门锈死") {
 		t.Error("the paper has an entry that this release does not know")
 	}
 }

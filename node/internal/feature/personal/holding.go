@@ -8,6 +8,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/core/ledger"
 	"github.com/fengqiao/fengqiao/node/internal/core/lookup"
+	"github.com/fengqiao/fengqiao/node/internal/core/marks"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
 	"github.com/fengqiao/fengqiao/node/internal/lib/seal"
 )
@@ -116,7 +117,7 @@ func (q *request) decrypt(h *holding) error {
 		if err != nil {
 			return err
 		}
-		if hidden || q.view.HidesDraft(h.Def, h.Record, e) || records.SaysOfErasing(&e) != "" {
+		if hidden || q.view.HidesDraft(h.Def, h.Record, e) || marks.SaysOfErasing(&e) != "" {
 			continue
 		}
 		step, _ := h.Def.Step(e.Step)

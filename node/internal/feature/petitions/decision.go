@@ -12,6 +12,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/app"
 	"github.com/fengqiao/fengqiao/node/internal/core/jobs"
 	"github.com/fengqiao/fengqiao/node/internal/core/ledger"
+	"github.com/fengqiao/fengqiao/node/internal/core/marks"
 	"github.com/fengqiao/fengqiao/node/internal/core/matter"
 	"github.com/fengqiao/fengqiao/node/internal/core/policy"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
@@ -48,7 +49,7 @@ func (b *petitions) followCounty(ctx context.Context, r *domain.Record) (err err
 
 // overrules reports whether an entry entered a decision of the county that came after the township had gone on.
 func (s stage) overrules(e domain.Entry) bool {
-	return records.MarkOf(e) == records.MarkOverruled && (slices.Contains(e.Changed, s.id+"_text") || e.Inputs["document"] == s.decide())
+	return marks.Of(e) == marks.Overruled && (slices.Contains(e.Changed, s.id+"_text") || e.Inputs["document"] == s.decide())
 }
 
 // pendingDecision returns the county's oldest decision that has not been entered.
@@ -108,7 +109,7 @@ func (b *petitions) enterDecision(
 	if recorded >= 0 && lastIndex(steps, policy.StepServe) > recorded && r.Open[s.id+"_decision"] != decision.Inputs["decision"] {
 		in.Fields[policy.FieldServed] = nil // The petitioner was served something else than the county's letter.
 	}
-	open := map[string]any{domain.InRelation: records.MarkOverruled}
+	open := marks.Overruled.Values()
 	if !isCurrent(r, decision) { // The opinion that it judges has been set aside meanwhile, so it changes no value.
 		in.Fields, open[domain.InDocument] = nil, decision.Step
 	}

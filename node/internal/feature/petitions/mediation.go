@@ -15,6 +15,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/app"
 	"github.com/fengqiao/fengqiao/node/internal/core/lookup"
+	"github.com/fengqiao/fengqiao/node/internal/core/marks"
 	"github.com/fengqiao/fengqiao/node/internal/core/matter"
 	"github.com/fengqiao/fengqiao/node/internal/core/policy"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
@@ -177,7 +178,7 @@ func (b *petitions) openCase(c policy.Caller, d *matter.Draft, r *domain.Record)
 	if err != nil {
 		return nil, err
 	}
-	release.Open = map[string]any{domain.InRelation: records.MarkReleased, domain.InTargets: []string{committee}}
+	release.Open = marks.Released.With(map[string]any{domain.InTargets: []string{committee}})
 	return []*matter.Draft{opened, release}, nil
 }
 

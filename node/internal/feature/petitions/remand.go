@@ -7,6 +7,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/api"
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/core/lookup"
+	"github.com/fengqiao/fengqiao/node/internal/core/marks"
 	"github.com/fengqiao/fengqiao/node/internal/core/matter"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
 	"github.com/fengqiao/fengqiao/node/internal/core/view"
@@ -62,7 +63,7 @@ func guardAmendedRemand(d *matter.Draft, r *domain.Record, wrong *errs.InputErro
 	}
 	byCounty := false
 	for _, e := range records.StandingSteps(r)[answer.Step:] {
-		if e.Step == review.came() || e.Step == rereview.came() || records.MarkOf(e) == records.MarkOverruled {
+		if e.Step == review.came() || e.Step == rereview.came() || marks.Of(e) == marks.Overruled {
 			byCounty = true
 		} else if e.Effect == domain.Restate && len(e.Inputs)+len(e.Changed) == 0 {
 			byCounty = false

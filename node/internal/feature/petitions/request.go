@@ -7,6 +7,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/api"
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/core/lookup"
+	"github.com/fengqiao/fengqiao/node/internal/core/marks"
 	"github.com/fengqiao/fengqiao/node/internal/core/matter"
 	"github.com/fengqiao/fengqiao/node/internal/core/policy"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
@@ -135,7 +136,7 @@ func (b *petitions) reopen(c policy.Caller, def *domain.Definition, r *domain.Re
 	byBox := func(id string, values map[string]any) *matter.Draft {
 		own, _ := request.Def.Step(id)
 		return &matter.Draft{Caller: b.app.Commands.SystemCaller(r.Custodian), Def: request.Def, Ref: request.Ref, Step: own, Record: r.ID,
-			Values: matter.Values{Open: values}, Open: map[string]any{domain.InRelation: records.MarkReviewAgain}}
+			Values: matter.Values{Open: values}, Open: marks.ReviewAgain.Values()}
 	}
 	values, moves := detour(request.Def, step, x.stage, r)
 	before, restored := []*matter.Draft{byBox(records.StepRestate, values)}, map[string]any{}

@@ -9,6 +9,7 @@ import (
 	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/core/facts"
+	"github.com/fengqiao/fengqiao/node/internal/core/marks"
 	"github.com/fengqiao/fengqiao/node/internal/core/policy"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
 	"github.com/fengqiao/fengqiao/node/internal/core/released"
@@ -173,7 +174,7 @@ func (rd reader) resultOf(def *domain.Definition, r *domain.Record, told outward
 		return domain.MaskText(answer.String()), err
 	}
 	followed := r.Open["followed"] == true || records.HasOutsideReporter(r)
-	if result, stands := records.ResultOf(def, r); stands && result.Checked && !followed && records.AnswerOf(result.Step).State == "" {
+	if result, stands := records.ResultOf(def, r); stands && result.Checked && !followed && marks.AnswerOf(result.Step).State == "" {
 		return internal.String(), nil
 	}
 	return "", nil

@@ -15,7 +15,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/core/facts"
 	"github.com/fengqiao/fengqiao/node/internal/core/jobs"
 	"github.com/fengqiao/fengqiao/node/internal/core/ledger"
-	"github.com/fengqiao/fengqiao/node/internal/core/records"
+	"github.com/fengqiao/fengqiao/node/internal/core/marks"
 	"github.com/fengqiao/fengqiao/node/internal/core/view"
 	"github.com/fengqiao/fengqiao/node/internal/model/precedent"
 )
@@ -68,5 +68,5 @@ func (b *Registers) readAhead(ctx context.Context) error {
 
 // wantedErased are the records of which version 1 left entries off the list of what is to be erased.
 func wantedErased(r *domain.Record) bool {
-	return slices.ContainsFunc(r.Appended, func(e domain.Entry) bool { return records.SaysOfErasing(&e) != "" })
+	return slices.ContainsFunc(r.Appended, func(e domain.Entry) bool { return marks.SaysOfErasing(&e) != "" })
 }

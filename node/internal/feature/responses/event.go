@@ -7,6 +7,7 @@ import (
 
 	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/node/domain"
+	"github.com/fengqiao/fengqiao/node/internal/core/marks"
 	"github.com/fengqiao/fengqiao/node/internal/core/matter"
 	"github.com/fengqiao/fengqiao/node/internal/core/policy"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
@@ -87,6 +88,6 @@ func (b *Responses) carryFacts(
 	if err != nil {
 		return nil, err
 	}
-	d.Open = map[string]any{domain.InRelation: records.MarkFactsCarried}
+	d.Open = marks.FactsCarried.Values()
 	return []*matter.Draft{d}, nil
 }

@@ -7,6 +7,7 @@ import (
 	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/core/lookup"
+	"github.com/fengqiao/fengqiao/node/internal/core/marks"
 	"github.com/fengqiao/fengqiao/node/internal/core/matter"
 	"github.com/fengqiao/fengqiao/node/internal/core/policy"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
@@ -22,7 +23,7 @@ func excerptsOf(response *domain.Record) (excerpts []matter.Excerpt, err error) 
 		}
 		paths := []string{}
 		for _, step := range response.Steps {
-			if records.MarkOf(step) == records.MarkFactsCarried && linkBefore(response, step.Op) == e.Op {
+			if marks.Of(step) == marks.FactsCarried && linkBefore(response, step.Op) == e.Op {
 				paths = slices.DeleteFunc(slices.Clone(step.Changed), func(path string) bool { return path != "content" && path != "place" })
 			}
 		}

@@ -19,6 +19,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/core/jobs"
 	"github.com/fengqiao/fengqiao/node/internal/core/ledger"
 	"github.com/fengqiao/fengqiao/node/internal/core/lookup"
+	"github.com/fengqiao/fengqiao/node/internal/core/marks"
 	"github.com/fengqiao/fengqiao/node/internal/core/policy"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
 	"github.com/fengqiao/fengqiao/node/internal/core/route"
@@ -102,7 +103,7 @@ func entryOf(p *policy.Policy, r *domain.Record, year int) *entry {
 		e.state, e.asked = stateAsked, c.Asked
 	default:
 		for _, note := range records.AppendedInOrder(r) {
-			if mark := records.MarkOf(note); yearOf(note.At) == year && (mark == records.MarkKept || mark == records.ErasingStopped) {
+			if mark := marks.Of(note); yearOf(note.At) == year && (mark == marks.Kept || mark == marks.ErasingStopped) {
 				e.state, e.kept = stateKept, &note
 			}
 		}
@@ -117,10 +118,10 @@ func (e *entry) erasedIn(year int) *entry {
 		return nil
 	}
 	for _, said := range slices.Concat(e.record.Appended, e.record.Steps) {
-		switch what := records.SaysOfErasing(&said); {
-		case what == records.ErasingAsked && (e.asked == nil || e.asked.At <= said.At):
+		switch what := marks.SaysOfErasing(&said); {
+		case what == marks.ErasingAsked && (e.asked == nil || e.asked.At <= said.At):
 			e.asked = &said
-		case what == records.ErasingAgreed && (e.agreed == nil || e.agreed.At <= said.At):
+		case what == marks.ErasingAgreed && (e.agreed == nil || e.agreed.At <= said.At):
 			e.agreed = &said
 		}
 	}

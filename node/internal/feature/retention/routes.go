@@ -11,6 +11,7 @@ import (
 	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/core/lookup"
+	"github.com/fengqiao/fengqiao/node/internal/core/marks"
 	"github.com/fengqiao/fengqiao/node/internal/core/matter"
 	"github.com/fengqiao/fengqiao/node/internal/core/policy"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
@@ -243,7 +244,7 @@ func (f *service) decideOn(ctx context.Context, v *view.Viewer, id envelope.Reco
 		in.Do == doAgree && e.state == stateAgreed:
 		// It is as the caller wants it already.
 	case in.Do == doKeep && e.state == stateUndecided:
-		_, err = f.app.Commands.StepWith(ctx, v.Caller, id, records.StepNote, "", keep, map[string]any{domain.InRelation: records.MarkKept})
+		_, err = f.app.Commands.StepWith(ctx, v.Caller, id, records.StepNote, "", keep, marks.Kept.Values())
 	case in.Do == doKeep && e.state != stateErased:
 		_, err = f.app.Commands.Step(ctx, v.Caller, id, records.StepStopErasing, "", keep)
 	case in.Do == doAsk && e.state == stateUndecided, in.Do == doAgree && e.state == stateAsked:

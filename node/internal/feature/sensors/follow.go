@@ -14,6 +14,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/app"
 	"github.com/fengqiao/fengqiao/node/internal/core/intake"
 	"github.com/fengqiao/fengqiao/node/internal/core/ledger"
+	"github.com/fengqiao/fengqiao/node/internal/core/marks"
 	"github.com/fengqiao/fengqiao/node/internal/core/matter"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
 	"github.com/fengqiao/fengqiao/node/internal/lib/seal"
@@ -44,7 +45,7 @@ func (b *storms) tell(ctx context.Context, w *storm) (failed error) {
 	if err = errors.Join(err, failed); err != nil {
 		return err
 	}
-	open := map[string]any{domain.InRelation: records.MarkWarningState}
+	open := marks.WarningState.Values()
 	if inForce {
 		open[domain.InColour] = levelCode(current.Level)
 	}
@@ -52,7 +53,8 @@ func (b *storms) tell(ctx context.Context, w *storm) (failed error) {
 		return w.isGauge() || slices.Contains(w.stored.Silenced(0), cause)
 	})
 	if len(silenced) > 0 {
-		open[domain.InClocks], open[domain.InReason] = silenced, "normal"
+		marks.SetCauses(open, silenced...)
+		open[domain.InReason] = "normal"
 		if inForce {
 			open[domain.InReason] = urgencyOfBulletin(current)
 		}
@@ -93,7 +95,7 @@ func (b *storms) noteState(ctx context.Context, tenant string, r *domain.Record,
 			was.text = first.text
 		}
 		was.title = cmp.Or(was.title, now.title)
-		if r, err = note(was, map[string]any{domain.InRelation: records.MarkWarningBefore}); err != nil {
+		if r, err = note(was, marks.WarningBefore.Values()); err != nil {
 			return err
 		}
 	}
@@ -109,7 +111,7 @@ func (b *storms) noteState(ctx context.Context, tenant string, r *domain.Record,
 // stateNotes returns the notes with the words of a warning, the oldest first.
 func stateNotes(r *domain.Record) (notes []domain.Entry) {
 	for _, e := range r.Appended {
-		if mark := records.MarkOf(e); e.Actor.Role == domain.RoleBox && (mark == records.MarkWarningState || mark == records.MarkWarningBefore) {
+		if mark := marks.Of(e); e.Actor.Role == domain.RoleBox && (mark == marks.WarningState || mark == marks.WarningBefore) {
 			notes = append(notes, e)
 		}
 	}
@@ -172,7 +174,7 @@ func (b *storms) followChanged(ctx context.Context, event *domain.Record) error 
 // follow brings an event, its alarms and its responses to the state in its newest note, as far as this box has them.
 func (b *storms) follow(ctx context.Context, event *domain.Record) error {
 	notes := stateNotes(event)
-	if len(notes) == 0 || event.Erased || records.MarkOf(notes[len(notes)-1]) != records.MarkWarningState {
+	if len(notes) == 0 || event.Erased || marks.Of(notes[len(notes)-1]) != marks.WarningState {
 		return nil
 	}
 	if len(notes) > recentNotes {
@@ -185,8 +187,7 @@ func (b *storms) follow(ctx context.Context, event *domain.Record) error {
 			return err
 		}
 		title, text, _ := strings.Cut(note, "\n")
-		causes, _ := e.Inputs["clocks"].([]string)
-		titles, texts, silenced = append(titles, title), append(texts, text), append(silenced, causes...)
+		titles, texts, silenced = append(titles, title), append(texts, text), append(silenced, marks.CausesOf(e)...)
 	}
 	followers, failed := incident.Of(b.app).ResponsesTo(event)
 	if b.app.Node.HoldsSeat(event.Custodian) && !b.integrations.Done(event) {
@@ -240,7 +241,7 @@ func (b *storms) reword(ctx context.Context, r *domain.Record, fields map[string
 		return nil
 	}
 	_, err = b.app.Commands.StepWith(ctx, b.app.Commands.SystemCaller(r.Custodian), r.ID, records.StepRestate, "",
-		matter.Input{Fields: fields}, map[string]any{domain.InRelation: records.MarkLevelFollowed})
+		matter.Input{Fields: fields}, marks.LevelFollowed.Values())
 	return err
 }
 

@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"github.com/fengqiao/fengqiao/node/domain"
+	"github.com/fengqiao/fengqiao/node/internal/core/marks"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
 	"github.com/fengqiao/fengqiao/node/internal/lib/warning"
 	"github.com/fengqiao/fengqiao/node/internal/model/integration"
@@ -110,7 +111,7 @@ func (b *storms) lastMessage(r *domain.Record) (last warning.Bulletin, hazard st
 		case updated:
 			last.Title, last.Text, _ = strings.Cut(update, "\n")
 			last.Level, last.Ended, last.At = cmp.Or(levelInHeadline(last.Title), last.Level), "", e.At
-		case len(r.Children) == 0 && (e.Step == integration.StepChanged || records.MarkOf(e) == records.MarkLevelRose):
+		case len(r.Children) == 0 && (e.Step == integration.StepChanged || marks.Of(e) == marks.LevelRose):
 			last.Level, last.Title, last.Text, last.Ended, last.At = peak, plain, note, "", e.At
 		}
 	}

@@ -10,6 +10,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/core/facts"
 	"github.com/fengqiao/fengqiao/node/internal/core/ledger"
+	"github.com/fengqiao/fengqiao/node/internal/core/marks"
 	"github.com/fengqiao/fengqiao/node/internal/core/policy"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
 	"github.com/fengqiao/fengqiao/node/internal/lib/errs"
@@ -102,7 +103,7 @@ func (o *office) due(w work, at place) (place, error) {
 // settle brings one record in line with the absences, with one step for each pair of people.
 func (o *office) settle(ctx context.Context, by policy.Caller, w work) (work, error) {
 	for range len(w.places) {
-		next, said := w, records.Succession{}
+		next, said := w, marks.Succession{}
 		for _, at := range w.places {
 			due, err := o.due(next, at)
 			if err != nil {
@@ -127,14 +128,14 @@ func (o *office) settle(ctx context.Context, by policy.Caller, w work) (work, er
 	return w, nil
 }
 
-func sayMove(at, due place) records.Succession {
+func sayMove(at, due place) marks.Succession {
 	switch {
 	case due.owner != at.owner:
-		return records.Succession{Mark: records.MarkHandedOver, From: at.owner, To: due.owner}
+		return marks.Succession{Mark: marks.HandedOver, From: at.owner, To: due.owner}
 	case due.lent():
-		return records.Succession{Mark: records.MarkCovered, From: at.owner, To: due.holder}
+		return marks.Succession{Mark: marks.Covered, From: at.owner, To: due.holder}
 	}
-	return records.Succession{Mark: records.MarkHandedBack, From: at.holder, To: due.holder}
+	return marks.Succession{Mark: marks.HandedBack, From: at.holder, To: due.holder}
 }
 
 // sweep settles all work, and forgets the absences that are over once nothing is lent for them.

@@ -8,6 +8,7 @@ import (
 
 	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/node/domain"
+	"github.com/fengqiao/fengqiao/node/internal/core/marks"
 	"github.com/fengqiao/fengqiao/node/internal/core/policy"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
 	"github.com/fengqiao/fengqiao/node/internal/core/route"
@@ -178,7 +179,7 @@ func (o *office) workIn(indexes ...[]byte) (all []work, err error) {
 }
 
 // pass writes the difference between two states of a piece of work. A grid gets the telephone of its next member.
-func (o *office) pass(ctx context.Context, by policy.Caller, w, next work, said records.Succession) error {
+func (o *office) pass(ctx context.Context, by policy.Caller, w, next work, said marks.Succession) error {
 	c := w.changeTo(next, said)
 	if w.isGrid() && len(c.open) > 0 {
 		phone, err := o.gridPhone(w, said)
@@ -192,10 +193,10 @@ func (o *office) pass(ctx context.Context, by policy.Caller, w, next work, said 
 }
 
 // gridPhone gives somebody who comes back the number that the register had for them.
-func (o *office) gridPhone(w work, said records.Succession) (string, error) {
+func (o *office) gridPhone(w work, said marks.Succession) (string, error) {
 	for _, e := range slices.Backward(w.Steps) {
-		left, _ := records.SuccessionOf(e)
-		if was := records.FullValue(e.WasSealed, fieldPhone); was != nil && left.From == said.To && said.Mark == records.MarkHandedBack {
+		left, _ := marks.SuccessionOf(e)
+		if was := records.FullValue(e.WasSealed, fieldPhone); was != nil && left.From == said.To && said.Mark == marks.HandedBack {
 			return o.app.Records.Entry(w.Record).Field(*was)
 		}
 	}

@@ -9,6 +9,7 @@ import (
 
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/core/audit"
+	"github.com/fengqiao/fengqiao/node/internal/core/marks"
 	"github.com/fengqiao/fengqiao/node/internal/core/policy"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
 	"github.com/fengqiao/fengqiao/node/internal/core/route"
@@ -187,7 +188,7 @@ func (h *handing) carryOut(out *Succession, w work) error {
 	case h.in.LastDay != "":
 		_, err = h.settle(h.ctx, h.v.Caller, w)
 	case !slices.Equal(next.places, w.places):
-		err = h.pass(h.ctx, h.v.Caller, w, next, records.Succession{Mark: records.MarkHandedOver, From: h.in.From, To: h.in.To})
+		err = h.pass(h.ctx, h.v.Caller, w, next, marks.Succession{Mark: marks.HandedOver, From: h.in.From, To: h.in.To})
 	}
 	if _, changed := errors.AsType[*errs.Changed](err); changed {
 		why = justChanged

@@ -6,6 +6,7 @@ import (
 
 	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/node/domain"
+	"github.com/fengqiao/fengqiao/node/internal/core/marks"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
 )
 
@@ -69,12 +70,10 @@ func loansOf(def *domain.Definition, r *domain.Record) (loans []place) {
 		return known && state.Closed
 	}
 	for _, e := range records.StandingSteps(r) {
-		if said, is := records.SuccessionOf(e); is && isAccountID(said.From) {
+		if said, is := marks.SuccessionOf(e); is && isAccountID(said.From) {
 			loans = nil
-			for _, line := range said.Places {
-				if words := strings.Fields(line); len(words) == 3 {
-					loans = append(loans, place{words[0], words[1], words[2]})
-				}
+			for _, loan := range said.Loans {
+				loans = append(loans, place{loan.Path, loan.Owner, loan.Holder})
 			}
 			continue
 		}
@@ -145,14 +144,14 @@ func (w work) with(old, next place) work {
 }
 
 // changeTo returns what must be written to make next of w.
-func (w work) changeTo(next work, said records.Succession) change {
+func (w work) changeTo(next work, said marks.Succession) change {
 	c := change{Succession: said, open: map[string]any{}}
 	for _, p := range next.places {
 		if !slices.Equal(peopleIn(w.Open[p.path]), peopleIn(next.Open[p.path])) {
 			c.open[p.path] = next.Open[p.path]
 		}
 		if p.lent() {
-			c.Places = append(c.Places, p.path+" "+p.owner+" "+p.holder)
+			c.Loans = append(c.Loans, marks.Loan{Path: p.path, Owner: p.owner, Holder: p.holder})
 		}
 	}
 	return c

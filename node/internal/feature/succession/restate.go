@@ -6,6 +6,7 @@ import (
 
 	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/node/domain"
+	"github.com/fengqiao/fengqiao/node/internal/core/marks"
 	"github.com/fengqiao/fengqiao/node/internal/core/matter"
 	"github.com/fengqiao/fengqiao/node/internal/core/policy"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
@@ -14,7 +15,7 @@ import (
 
 // change passes one record on.
 type change struct {
-	records.Succession
+	marks.Succession
 	open   map[string]any // new open values, by path
 	sealed map[string]any // new encrypted values, by field
 }
@@ -33,7 +34,7 @@ func (s *service) restate(ctx context.Context, by policy.Caller, r *domain.Recor
 		}
 	}
 	op := &envelope.Operation{Record: r.ID, Class: envelope.ClassA, Step: records.StepRestate, Definition: r.Definition,
-		Actor: box.Actors()[0], Open: c.Inputs(), Sealed: draft.Fields}
+		Actor: box.Actors()[0], Open: c.Values(), Sealed: draft.Fields}
 	maps.Copy(op.Open, c.open)
 	if !by.User.IsZero() {
 		op.Open[domain.InTargets] = []string{by.User.String(), s.app.Node.Policy().OfficeOf(by, r)}

@@ -11,6 +11,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/core/audit"
 	"github.com/fengqiao/fengqiao/node/internal/core/lookup"
+	"github.com/fengqiao/fengqiao/node/internal/core/marks"
 	"github.com/fengqiao/fengqiao/node/internal/core/matter"
 	"github.com/fengqiao/fengqiao/node/internal/core/policy"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
@@ -202,7 +203,7 @@ func nextHolder(r *domain.Record, successor string) string {
 }
 
 func merger(from, to string, open map[string]any) change {
-	return change{Succession: records.Succession{Mark: records.MarkHandedOver, From: from, To: to}, open: open}
+	return change{Succession: marks.Succession{Mark: marks.HandedOver, From: from, To: to}, open: open}
 }
 
 func (s *service) restating(r *domain.Record, from, to string, open map[string]any) mover {

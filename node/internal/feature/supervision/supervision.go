@@ -15,6 +15,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/app"
 	"github.com/fengqiao/fengqiao/node/internal/core/lookup"
+	"github.com/fengqiao/fengqiao/node/internal/core/marks"
 	"github.com/fengqiao/fengqiao/node/internal/core/matter"
 	"github.com/fengqiao/fengqiao/node/internal/core/policy"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
@@ -29,7 +30,7 @@ const (
 	stepNote   = "note"
 )
 
-func answerTitle(v *view.Viewer) string { return v.Label("step_mark", records.MarkCardAnswered) }
+func answerTitle(v *view.Viewer) string { return v.MarkTitle(marks.CardAnswered) }
 
 type service struct{ app *app.App }
 
@@ -98,7 +99,7 @@ func (s *service) answer(c policy.Caller, id envelope.RecordID, step string, in 
 	if err != nil {
 		return nil, err
 	}
-	d.Open = map[string]any{domain.InRelation: records.MarkCardAnswered}
+	d.Open = marks.CardAnswered.Values()
 	return []*matter.Draft{d}, nil
 }
 

@@ -11,6 +11,7 @@ import (
 	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/core/intake"
+	"github.com/fengqiao/fengqiao/node/internal/core/marks"
 	"github.com/fengqiao/fengqiao/node/internal/core/matter"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
 	"github.com/fengqiao/fengqiao/node/internal/lib/danger"
@@ -46,7 +47,7 @@ func (b *Tickets) knownOf(r *domain.Record) (k known, err error) {
 		for _, f := range e.Written() { // What was withdrawn is not entered again.
 			switch {
 			case f.Path != domain.InNote || e.Step != integration.StepSignal && e.Step != integration.StepEnded:
-			case records.MarkOf(e) == records.MarkReporter:
+			case marks.Of(e) == marks.Reporter:
 				read(&k.phones, f)
 			default:
 				read(&k.words, f)

@@ -7,6 +7,7 @@ import (
 	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/core/ledger"
+	"github.com/fengqiao/fengqiao/node/internal/core/marks"
 	"github.com/fengqiao/fengqiao/node/internal/core/matter"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
 	"github.com/fengqiao/fengqiao/node/internal/model/integration"
@@ -15,7 +16,7 @@ import (
 // lastSignal is what the source added last, nil for nothing.
 func lastSignal(r *domain.Record) (last *domain.Entry) {
 	for i, e := range r.Appended {
-		if e.Step == integration.StepSignal && records.MarkOf(e) != records.MarkTwin && (last == nil || e.At >= last.At) {
+		if e.Step == integration.StepSignal && marks.Of(e) != marks.Twin && (last == nil || e.At >= last.At) {
 			last = &r.Appended[i]
 		}
 	}

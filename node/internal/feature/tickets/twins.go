@@ -11,6 +11,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/core/jobs"
 	"github.com/fengqiao/fengqiao/node/internal/core/localdb"
+	"github.com/fengqiao/fengqiao/node/internal/core/marks"
 	"github.com/fengqiao/fengqiao/node/internal/core/matter"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
 	"github.com/fengqiao/fengqiao/node/internal/model/integration"
@@ -79,7 +80,7 @@ func (b *Tickets) areTwins(r, other *domain.Record) bool {
 
 // followTwins handles a changed ticket of any tenant.
 func (b *Tickets) followTwins(ctx context.Context, r *domain.Record) error {
-	tied := records.Tied(r, records.MarkTwin)
+	tied := records.Tied(r, marks.Twin)
 	past := b.integrations.Done(r) && b.integrations.Now().Sub(time.UnixMilli(r.CreatedAt)) > twinsWithin
 	if !records.IsTicket(r) || past && len(tied) == 0 {
 		return nil
@@ -110,12 +111,12 @@ func (b *Tickets) tieTwins(ctx context.Context, r *domain.Record) error {
 		return err
 	}
 	for _, other := range others {
-		if rowNumber.MatchString(number) || !b.areTwins(r, other) || slices.Contains(records.Tied(r, records.MarkTwin), other.ID) {
+		if rowNumber.MatchString(number) || !b.areTwins(r, other) || slices.Contains(records.Tied(r, marks.Twin), other.ID) {
 			continue
 		}
 		note := matter.Input{Note: b.app.Node.Policy().Name(other.Reporter) + "也收到了同一单号的工单。"}
 		r, err = b.app.Commands.StepWith(ctx, b.app.Commands.SystemCaller(r.Custodian), r.ID, integration.StepSignal, "", note,
-			records.Tie(records.MarkTwin, other.ID))
+			marks.Tie(marks.Twin, other.ID))
 		if err != nil {
 			return err
 		}

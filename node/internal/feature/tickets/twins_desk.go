@@ -12,6 +12,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/app"
 	"github.com/fengqiao/fengqiao/node/internal/core/jobs"
 	"github.com/fengqiao/fengqiao/node/internal/core/lookup"
+	"github.com/fengqiao/fengqiao/node/internal/core/marks"
 	"github.com/fengqiao/fengqiao/node/internal/core/matter"
 	"github.com/fengqiao/fengqiao/node/internal/core/policy"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
@@ -28,10 +29,10 @@ const noteTwin = "same_ticket"
 func (b *Tickets) registerTwins(reg *app.Registry) {
 	reg.Consumer(jobs.Consumer{Name: "tickets.twins", InTrial: true, Kinds: ticketKinds, Scope: b.twinScope, Handle: b.followTwins})
 	reg.RecordSection(b.annotateTwins)
-	reg.StepHook(app.StepHook{Take: matter.Action(records.MarkTwinKeeps,
-		b.decideTwins(records.MarkTwinKeeps, "已核对同一单号的另一件，本件照常办理和答复。"))})
-	reg.StepHook(app.StepHook{Take: matter.Action(records.MarkTwinYields,
-		b.decideTwins(records.MarkTwinYields, "与同一单号的另一件是同一件事，由那一件答复来源系统。"))})
+	reg.StepHook(app.StepHook{Take: matter.Action(string(marks.TwinKeeps),
+		b.decideTwins(marks.TwinKeeps, "已核对同一单号的另一件，本件照常办理和答复。"))})
+	reg.StepHook(app.StepHook{Take: matter.Action(string(marks.TwinYields),
+		b.decideTwins(marks.TwinYields, "与同一单号的另一件是同一件事，由那一件答复来源系统。"))})
 	reg.Inbox(view.InboxSource{ID: "twins", Title: domain.Text{ZH: "重复的工单", EN: "Tickets received twice"}, Who: route.Matters.Who,
 		Read: b.twinRows})
 }
@@ -46,9 +47,9 @@ func (b *Tickets) decidesTwins(c policy.Caller, def *domain.Definition, r *domai
 }
 
 // twinsToMark returns the twins that a decision is about. It is empty if that decision is not on offer.
-func twinsToMark(r *domain.Record, t integration.Twins, mark string) []envelope.RecordID {
-	if mark == records.MarkTwinKeeps && (len(t.Undecided) > 0 || t.Answering != nil) {
-		return records.Tied(r, records.MarkTwin)
+func twinsToMark(r *domain.Record, t integration.Twins, mark marks.Mark) []envelope.RecordID {
+	if mark == marks.TwinKeeps && (len(t.Undecided) > 0 || t.Answering != nil) {
+		return records.Tied(r, marks.Twin)
 	}
 	for _, twin := range t.Undecided {
 		if !integration.Yields(twin) && !twin.Erased {
@@ -58,7 +59,9 @@ func twinsToMark(r *domain.Record, t integration.Twins, mark string) []envelope.
 	return nil
 }
 
-func (b *Tickets) decideTwins(mark, note string) func(context.Context, policy.Caller, envelope.RecordID) (*domain.Record, error) {
+func (b *Tickets) decideTwins(
+	mark marks.Mark, note string,
+) func(context.Context, policy.Caller, envelope.RecordID) (*domain.Record, error) {
 	return func(ctx context.Context, c policy.Caller, id envelope.RecordID) (*domain.Record, error) {
 		r, def, err := b.app.Records.Visible(b.app.Node.Policy(), c.Subject, id)
 		if err != nil {
@@ -72,11 +75,11 @@ func (b *Tickets) decideTwins(mark, note string) func(context.Context, policy.Ca
 			return nil, err
 		}
 		about := twinsToMark(r, twins, mark)
-		if len(about) == 0 && (mark == records.MarkTwinYields) != (twins.Answering != nil) {
+		if len(about) == 0 && (mark == marks.TwinYields) != (twins.Answering != nil) {
 			return nil, errs.ErrState // The other desk was quicker.
 		}
 		for _, twin := range about {
-			if r, err = b.app.Commands.StepWith(ctx, c, id, records.StepNote, "", matter.Input{Note: note}, records.Tie(mark, twin)); err != nil {
+			if r, err = b.app.Commands.StepWith(ctx, c, id, records.StepNote, "", matter.Input{Note: note}, marks.Tie(mark, twin)); err != nil {
 				return nil, err
 			}
 			c.Key = "" // A request's key names one operation.
@@ -132,11 +135,11 @@ func (b *Tickets) annotateTwins(v *view.Viewer, f lookup.Found, out *api.Record)
 	if err != nil {
 		return err
 	}
-	button := func(mark string) *api.NextStep {
+	button := func(mark marks.Mark) *api.NextStep {
 		if !b.decidesTwins(v.Caller, f.Def, r) || len(twinsToMark(r, twins, mark)) == 0 {
 			return nil
 		}
-		return &api.NextStep{Step: mark, Title: v.Label("step_mark", mark)}
+		return &api.NextStep{Step: string(mark), Title: v.MarkTitle(mark)}
 	}
 	switch {
 	case twins.Answering != nil:
@@ -147,13 +150,13 @@ func (b *Tickets) annotateTwins(v *view.Viewer, f lookup.Found, out *api.Record)
 		if !b.integrations.Done(r) {
 			text += v.Say("本件仍在计时，请备案或报结果。", " Its deadlines still run, so file or resolve it.")
 		}
-		out.Notes = append(out.Notes, api.RecordNote{ID: noteTwin, Text: text, Button: button(records.MarkTwinKeeps)})
+		out.Notes = append(out.Notes, api.RecordNote{ID: noteTwin, Text: text, Button: button(marks.TwinKeeps)})
 	case len(twins.Undecided) > 0:
 		text := b.describeTwin(v, twins.Undecided[0]) +
 			v.Say("请与对方商定由谁答复；定下之前，本件的答复暂停送出。", "Agree with them who answers. Until then no answer to this one leaves.")
-		out.Notes = append(out.Notes, api.RecordNote{ID: noteTwin, Text: text, Urgent: true, Button: button(records.MarkTwinYields)})
-		if keep := button(records.MarkTwinKeeps); keep != nil {
-			out.Notes = append(out.Notes, api.RecordNote{ID: records.MarkTwinKeeps, Button: keep,
+		out.Notes = append(out.Notes, api.RecordNote{ID: noteTwin, Text: text, Urgent: true, Button: button(marks.TwinYields)})
+		if keep := button(marks.TwinKeeps); keep != nil {
+			out.Notes = append(out.Notes, api.RecordNote{ID: string(marks.TwinKeeps), Button: keep,
 				Text: v.Say("不是同一件事，或者以本件的答复为准的，照常答复。", "If it is another matter, or this answer is the one that counts, answer as usual.")})
 		}
 	case !r.Merged() && !b.integrations.Done(r):
@@ -167,7 +170,7 @@ func (b *Tickets) hintNamesakes(v *view.Viewer, r *domain.Record, out *api.Recor
 	_, others, err := b.namesakes(r)
 	for _, other := range others {
 		if !other.Merged() && !b.hidden(v, other) &&
-			(b.integrations.Restricted(other) || !slices.Contains(records.Tied(r, records.MarkTwin), other.ID)) {
+			(b.integrations.Restricted(other) || !slices.Contains(records.Tied(r, marks.Twin), other.ID)) {
 			out.Notes = append(out.Notes, api.RecordNote{ID: noteTwin,
 				Text: b.describeTwin(v, other) + v.Say("请核对是不是同一件，免得重复办理。", "Check whether it is the same one.")})
 		}

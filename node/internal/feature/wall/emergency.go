@@ -10,6 +10,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/api"
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/core/lookup"
+	"github.com/fengqiao/fengqiao/node/internal/core/marks"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
 	"github.com/fengqiao/fengqiao/node/internal/model/incident"
 	"github.com/fengqiao/fengqiao/node/internal/model/muster"
@@ -116,7 +117,7 @@ func (v *wallView) incidentOf(def *domain.Definition, r *domain.Record, response
 	out := &api.WallIncident{WallEvent: v.wallEvent(def, r), HolderName: v.view.HolderName(def, r), Steps: []api.WallIncidentStep{},
 		Units: []api.WallTask{}, People: []api.PeopleCount{}}
 	for _, e := range slices.Backward(r.Steps) {
-		if step, ok := def.Step(e.Step); ok && len(out.Steps) < WallRows && records.MarkOf(e) == "" {
+		if step, ok := def.Step(e.Step); ok && len(out.Steps) < WallRows && marks.Of(e) == "" {
 			out.Steps = append(
 				out.Steps,
 				api.WallIncidentStep{At: e.At, Title: step.Title.In(v.view.Lang), Office: v.view.Policy.Name(e.Actor.Organisation)},

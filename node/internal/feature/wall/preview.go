@@ -10,9 +10,9 @@ import (
 
 	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/node/domain"
+	"github.com/fengqiao/fengqiao/node/internal/core/marks"
 	"github.com/fengqiao/fengqiao/node/internal/core/matter"
 	"github.com/fengqiao/fengqiao/node/internal/core/policy"
-	"github.com/fengqiao/fengqiao/node/internal/core/records"
 	"github.com/fengqiao/fengqiao/node/internal/core/route"
 	"github.com/fengqiao/fengqiao/node/internal/lib/errs"
 )
@@ -79,7 +79,7 @@ func (v *viewer) photosOnceConfirmed(r *domain.Record) (photos []ScenePhoto) {
 
 // putUp takes the step on_wall, unless the scene differs from the preview that the caller names.
 func (b *Wall) putUp(ctx context.Context, q matter.Request) (plan matter.Plan, err error) {
-	if q.Step != records.MarkOnWall {
+	if q.Step != string(marks.OnWall) {
 		return plan, nil
 	}
 	if seen, named := q.Input.Inputs["previewed"]; named {
@@ -87,6 +87,6 @@ func (b *Wall) putUp(ctx context.Context, q matter.Request) (plan matter.Plan, e
 			return plan, cmp.Or(err, errOtherScene)
 		}
 	}
-	plan.Done, err = b.marking(records.MarkOnWall, "标题、地点和照片上墙")(ctx, q.Caller, q.Record)
+	plan.Done, err = b.marking(marks.OnWall, "标题、地点和照片上墙")(ctx, q.Caller, q.Record)
 	return plan, err
 }

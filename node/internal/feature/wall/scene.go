@@ -10,6 +10,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/api"
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/core/lookup"
+	"github.com/fengqiao/fengqiao/node/internal/core/marks"
 	"github.com/fengqiao/fengqiao/node/internal/core/matter"
 	"github.com/fengqiao/fengqiao/node/internal/core/policy"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
@@ -26,9 +27,9 @@ func byDesk(e domain.Entry) bool {
 }
 
 // deskWord returns the last word of the desk on a matter's scene and its time, or "".
-func deskWord(r *domain.Record) (mark string, at int64) {
+func deskWord(r *domain.Record) (mark marks.Mark, at int64) {
 	for _, e := range r.Appended {
-		if m := records.MarkOf(e); (m == records.MarkOnWall || m == records.MarkOffWall) && byDesk(e) && e.At >= at {
+		if m := marks.Of(e); (m == marks.OnWall || m == marks.OffWall) && byDesk(e) && e.At >= at {
 			mark, at = m, e.At
 		}
 	}
@@ -43,16 +44,16 @@ func bySensor(r *domain.Record) bool {
 // confirmed reports whether the wall may show what an entry wrote into a matter.
 func confirmed(r *domain.Record, e domain.Entry) bool {
 	mark, at := deskWord(r)
-	if mark == records.MarkOnWall && (e.At <= at || byDesk(e)) {
+	if mark == marks.OnWall && (e.At <= at || byDesk(e)) {
 		return true
 	}
-	return mark != records.MarkOffWall && bySensor(r) && e.Actor.Role == domain.RoleBox
+	return mark != marks.OffWall && bySensor(r) && e.Actor.Role == domain.RoleBox
 }
 
 // fieldConfirmed reports whether the wall may show a field as it reads now. A warning's newer words change nothing in that.
 func fieldConfirmed(r *domain.Record, path string) bool {
 	for _, e := range slices.Backward(r.Steps) {
-		if slices.Contains(e.Changed, path) && records.MarkOf(e) != records.MarkLevelFollowed {
+		if slices.Contains(e.Changed, path) && marks.Of(e) != marks.LevelFollowed {
 			return confirmed(r, e)
 		}
 	}
@@ -97,9 +98,9 @@ func (b *Wall) sceneOf(r *domain.Record) (*domain.Record, error) {
 	}
 	for _, scene := range append([]*domain.Record{r}, events...) {
 		switch mark, _ := deskWord(scene); {
-		case mark == records.MarkOffWall:
+		case mark == marks.OffWall:
 			return nil, nil
-		case mark == records.MarkOnWall, bySensor(scene):
+		case mark == marks.OnWall, bySensor(scene):
 			return scene, nil
 		}
 	}
@@ -132,7 +133,7 @@ func (b *Wall) mayShow(c policy.Caller, def *domain.Definition, r *domain.Record
 }
 
 // marking returns the step that puts a scene on the wall or takes it off. The timeline says who did.
-func (b *Wall) marking(mark, note string) func(context.Context, policy.Caller, envelope.RecordID) (*domain.Record, error) {
+func (b *Wall) marking(mark marks.Mark, note string) func(context.Context, policy.Caller, envelope.RecordID) (*domain.Record, error) {
 	return func(ctx context.Context, c policy.Caller, id envelope.RecordID) (*domain.Record, error) {
 		r, def, err := b.app.Records.Visible(b.app.Node.Policy(), c.Subject, id)
 		if err != nil {
@@ -141,7 +142,7 @@ func (b *Wall) marking(mark, note string) func(context.Context, policy.Caller, e
 		if !b.mayShow(c, def, r) {
 			return nil, errs.ErrForbidden
 		}
-		return b.app.Commands.StepWith(ctx, c, id, records.StepNote, "", matter.Input{Note: note}, map[string]any{domain.InRelation: mark})
+		return b.app.Commands.StepWith(ctx, c, id, records.StepNote, "", matter.Input{Note: note}, mark.Values())
 	}
 }
 
@@ -153,7 +154,7 @@ func (b *Wall) annotateScene(v *view.Viewer, f lookup.Found, out *api.Record) er
 		return err
 	}
 	scene, err := b.sceneOf(f.Record)
-	show := &api.NextStep{Step: records.MarkOnWall, Title: v.Say("上墙", "Show on the wall")}
+	show := &api.NextStep{Step: string(marks.OnWall), Title: v.Say("上墙", "Show on the wall")}
 	if scene == nil {
 		out.Notes = append(out.Notes, api.RecordNote{ID: "wall", Button: show,
 			Text: v.Say("值班室大屏只显示类别和村名。", "The command room's wall shows only its type and village.")})
@@ -162,7 +163,7 @@ func (b *Wall) annotateScene(v *view.Viewer, f lookup.Found, out *api.Record) er
 	out.Notes = append(out.Notes, api.RecordNote{ID: "wall",
 		Text: v.Say("值班室大屏可以显示标题、地点、照片和附近的视频画面。",
 			"The command room's wall may show its title, address and picture, and the cameras nearby."),
-		Button: &api.NextStep{Step: records.MarkOffWall, Title: v.Say("撤下", "Take it off")}})
+		Button: &api.NextStep{Step: string(marks.OffWall), Title: v.Say("撤下", "Take it off")}})
 	if awaitsDesk(f.Record) {
 		out.Notes = append(out.Notes, api.RecordNote{ID: "wall", Button: show,
 			Text: v.Say("有文字或照片还没有上墙。", "Some of its words or photos are not on the wall yet.")})

@@ -14,6 +14,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/api"
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/core/files"
+	"github.com/fengqiao/fengqiao/node/internal/core/marks"
 	"github.com/fengqiao/fengqiao/node/internal/core/matter"
 	"github.com/fengqiao/fengqiao/node/internal/core/policy"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
@@ -77,7 +78,7 @@ func offersWall(b *apptest.Box, r *domain.Record) bool {
 	if err != nil {
 		b.T.Fatal(err)
 	}
-	return slices.ContainsFunc(page.Notes, func(n api.RecordNote) bool { return n.Button != nil && n.Button.Step == records.MarkOnWall })
+	return slices.ContainsFunc(page.Notes, func(n api.RecordNote) bool { return n.Button != nil && n.Button.Step == string(marks.OnWall) })
 }
 
 func TestAPersonsWordsAndPhotosWaitForTheDesk(t *testing.T) {
@@ -91,9 +92,9 @@ func TestAPersonsWordsAndPhotosWaitForTheDesk(t *testing.T) {
 		r := reportScene(b, by, source)
 		attachPhoto(b, by, r)
 		expectScene(b, "from "+who, "", "", false)
-		press(b, r, records.MarkOnWall)
+		press(b, r, string(marks.OnWall))
 		expectScene(b, "put up from "+who, sceneTitle, scenePlace, true)
-		press(b, r, records.MarkOffWall)
+		press(b, r, string(marks.OffWall))
 		expectScene(b, "taken off from "+who, "", "", false)
 	}
 }
@@ -102,7 +103,7 @@ func TestWhatComesAfterTheDesksWordWaitsAgain(t *testing.T) {
 	t.Parallel()
 	b := apptest.New(t)
 	r := reportScene(b, b.People["grid"], "phone")
-	if press(b, r, records.MarkOnWall); offersWall(b, r) {
+	if press(b, r, string(marks.OnWall)); offersWall(b, r) {
 		t.Error("the desk is asked although all is on the wall")
 	}
 	b.Take("duty", b.MustRecord(r.ID), "accept", matter.Input{})
@@ -112,7 +113,7 @@ func TestWhatComesAfterTheDesksWordWaitsAgain(t *testing.T) {
 	if expectScene(b, "after the village's additions", sceneTitle, "", false); !offersWall(b, r) {
 		t.Error("the desk cannot put the additions up")
 	}
-	press(b, r, records.MarkOnWall)
+	press(b, r, string(marks.OnWall))
 	amend(b, "duty", r, "title", "一户被困")
 	expectScene(b, "after the desk's own correction", "一户被困", "低保户李秀英家", true)
 }
@@ -130,7 +131,7 @@ func TestASensorAppearsByItselfAlsoInItsResponse(t *testing.T) {
 	if shown := expectScene(b, "in its response", sceneTitle, scenePlace, false); slices.ContainsFunc(shown.Units, hasTask) {
 		t.Errorf("typed tasks are shown unasked: %+v", shown.Units)
 	}
-	press(b, response, records.MarkOnWall)
+	press(b, response, string(marks.OnWall))
 	if shown := expectScene(b, "with the response put up", "枫源村进水", scenePlace, false); !slices.ContainsFunc(shown.Units, hasTask) {
 		t.Errorf("the tasks are missing: %+v", shown.Units)
 	}
@@ -150,7 +151,7 @@ func TestTheWallShowsWhatWasPreviewed(t *testing.T) {
 		t.Errorf("a preview outside the desk: %v", err)
 	}
 	confirm := func(matterID envelope.RecordID, seen wall.ScenePreview) error {
-		_, err := b.Step(t.Context(), b.People["duty"], matterID, records.MarkOnWall, "",
+		_, err := b.Step(t.Context(), b.People["duty"], matterID, string(marks.OnWall), "",
 			matter.Input{Inputs: map[string]any{"previewed": seen.Seen}})
 		return err
 	}

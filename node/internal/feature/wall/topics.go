@@ -4,6 +4,7 @@ import (
 	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/node/api"
 	"github.com/fengqiao/fengqiao/node/domain"
+	"github.com/fengqiao/fengqiao/node/internal/core/marks"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
 	"github.com/fengqiao/fengqiao/node/internal/lib/topic"
 )
@@ -47,7 +48,7 @@ func (v *wallView) topicOf(id envelope.RecordID) (string, error) {
 		return "", err
 	}
 	def, known := v.view.Policy.Definition(r.Definition)
-	if mark, _ := deskWord(r); !known || mark == records.MarkOffWall || records.IsEmergency(r) && !fieldConfirmed(r, domain.FieldTitle) {
+	if mark, _ := deskWord(r); !known || mark == marks.OffWall || records.IsEmergency(r) && !fieldConfirmed(r, domain.FieldTitle) {
 		return "", nil
 	}
 	topics, err := v.app.Records.TopicsOf(def, r)

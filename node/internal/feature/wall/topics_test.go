@@ -9,8 +9,8 @@ import (
 	"github.com/fengqiao/fengqiao/node/api"
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/core/intake"
+	"github.com/fengqiao/fengqiao/node/internal/core/marks"
 	"github.com/fengqiao/fengqiao/node/internal/core/matter"
-	"github.com/fengqiao/fengqiao/node/internal/core/records"
 	"github.com/fengqiao/fengqiao/node/internal/testkit/apptest"
 	"github.com/fengqiao/fengqiao/node/internal/testkit/fixture"
 )
@@ -68,11 +68,11 @@ func TestOnlyOrdinaryEventsHaveATopic(t *testing.T) {
 func TestTakingAnEmergencyOffTheWallHidesItsTopic(t *testing.T) {
 	t.Parallel()
 	b := apptest.New(t)
-	r := b.Take("duty", b.NewEmergency(), records.MarkOnWall, matter.Input{})
+	r := b.Take("duty", b.NewEmergency(), string(marks.OnWall), matter.Input{})
 	if got := snapshot(b).Incident.Topic; got != "火情" {
 		t.Fatalf("a fire has the topic %q", got)
 	}
-	b.Take("duty", r, records.MarkOffWall, matter.Input{})
+	b.Take("duty", r, string(marks.OffWall), matter.Input{})
 	if w := snapshot(b); w.Incident.Topic != "" || w.Live[0].Topic != "" {
 		t.Errorf("%+v, %+v", w.Incident, w.Live)
 	}

@@ -17,6 +17,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/core/countywide"
 	"github.com/fengqiao/fengqiao/node/internal/core/facts"
 	"github.com/fengqiao/fengqiao/node/internal/core/jobs"
+	"github.com/fengqiao/fengqiao/node/internal/core/marks"
 	"github.com/fengqiao/fengqiao/node/internal/core/matter"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
 	"github.com/fengqiao/fengqiao/node/internal/core/route"
@@ -60,7 +61,7 @@ func (b *Wall) register(reg *app.Registry) {
 	reg.Kind(records.KindDisplay, view.KindRules{OnWall: true})
 	reg.RecordSection(b.annotateScene)
 	reg.StepHook(app.StepHook{Take: b.putUp})
-	reg.StepHook(app.StepHook{Take: matter.Action(records.MarkOffWall, b.marking(records.MarkOffWall, "标题、地点和照片撤下大屏"))})
+	reg.StepHook(app.StepHook{Take: matter.Action(string(marks.OffWall), b.marking(marks.OffWall, "标题、地点和照片撤下大屏"))})
 	reg.Routes(b.routes()...)
 	reg.Routes(route.New(briefRoute, b.brief))
 	reg.Routes(b.titleRoutes()...)

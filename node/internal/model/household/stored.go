@@ -4,6 +4,7 @@ import (
 	"fmt"
 
 	"github.com/fengqiao/fengqiao/node/domain"
+	"github.com/fengqiao/fengqiao/node/internal/core/marks"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
 )
 
@@ -12,8 +13,6 @@ const (
 	Kind     = "evacuation"
 	StepTick = "tick"
 )
-
-const markEmpty = "empty"
 
 // Inputs returns the declared and the reserved inputs of the step that stores an observation. Rules level 3 freezes the
 // declared ones, so the rest travels in reserved inputs, which every release folds.
@@ -24,11 +23,11 @@ func Inputs(line int, o Observation) (declared, reserved map[string]any) {
 	}
 	switch o.Saw {
 	case Returned:
-		declared["state"], reserved[domain.InRelation] = Open, Returned
+		declared["state"], reserved = Open, marks.HouseholdReturned.Values()
 	case Moved:
 		declared["people"] = o.People
 		if o.Empty {
-			reserved[domain.InRelation] = markEmpty
+			reserved = marks.HouseEmpty.Values()
 		}
 	}
 	if o.ID != "" {
@@ -58,10 +57,10 @@ func Observations(list *domain.Record, until int64) map[int][]Observation {
 
 func observationOf(e domain.Entry) Observation {
 	o := Observation{ID: records.Text(e.Inputs["reason"]), Who: records.Text(e.Inputs["who"]), Saw: records.Text(e.Inputs["state"]),
-		Empty: records.MarkOf(e) == markEmpty, At: records.Happened(e), Arrived: e.At}
+		Empty: marks.Of(e) == marks.HouseEmpty, At: records.Happened(e), Arrived: e.At}
 	o.People, _ = e.Inputs["people"].(int64)
 	o.Replaces, _ = e.Inputs["quote"].([]string)
-	if records.MarkOf(e) == Returned {
+	if marks.Of(e) == marks.HouseholdReturned {
 		o.Saw = Returned
 	}
 	if o.ID == "" { // This id sorts one person's ticks of the same millisecond as they were sent.

@@ -6,6 +6,7 @@ import (
 
 	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/node/domain"
+	"github.com/fengqiao/fengqiao/node/internal/core/marks"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
 	"github.com/fengqiao/fengqiao/node/internal/core/released"
 )
@@ -22,7 +23,7 @@ type Twins struct {
 // TwinsOf reads the ties of a ticket and of its twins. A desk decides only about its own ticket. Yielding to a ticket that
 // yields too counts for nothing, so decisions on both sides of a cut never leave the source without an answer.
 func (b *Service) TwinsOf(r *domain.Record) (t Twins, err error) {
-	for _, id := range records.Tied(r, records.MarkTwin) {
+	for _, id := range records.Tied(r, marks.Twin) {
 		twin, err := b.Find(id)
 		if err != nil {
 			return t, err
@@ -36,8 +37,8 @@ func (b *Service) TwinsOf(r *domain.Record) (t Twins, err error) {
 			return t, err
 		}
 		switch ours := twinDecision(r, id); {
-		case lead.ID == twinLead.ID, ours == records.MarkTwinKeeps: // Merged tickets get one and the same answer.
-		case ours == records.MarkTwinYields && !Yields(twin):
+		case lead.ID == twinLead.ID, ours == marks.TwinKeeps: // Merged tickets get one and the same answer.
+		case ours == marks.TwinYields && !Yields(twin):
 			return Twins{Answering: twin}, nil
 		case ours == "" && Yields(twin), !twin.Erased && b.Restricted(twin): // Waiting for a restricted twin would give it away.
 		default:
@@ -55,20 +56,20 @@ func (b *Service) Restricted(r *domain.Record) bool {
 
 // Yields reports whether a ticket's desk has left the answer to another ticket.
 func Yields(r *domain.Record) bool {
-	return slices.ContainsFunc(records.Tied(r, records.MarkTwin), func(id envelope.RecordID) bool {
-		return twinDecision(r, id) == records.MarkTwinYields
+	return slices.ContainsFunc(records.Tied(r, marks.Twin), func(id envelope.RecordID) bool {
+		return twinDecision(r, id) == marks.TwinYields
 	})
 }
 
 // twinDecision is the newest mark about one twin. A source that sends a ticket back wants its answer, which ends a yielding.
-func twinDecision(r *domain.Record, twin envelope.RecordID) (mark string) {
-	for _, e := range records.Ties(r, records.MarkTwinKeeps, records.MarkTwinYields) {
-		found, other := records.TieOf(e)
+func twinDecision(r *domain.Record, twin envelope.RecordID) (mark marks.Mark) {
+	for _, e := range records.Ties(r, marks.TwinKeeps, marks.TwinYields) {
+		found, other := marks.TieOf(e)
 		if other != twin {
 			continue
 		}
 		returned := slices.ContainsFunc(r.Steps, func(s domain.Entry) bool { return s.Step == StepReturned && s.At > e.At })
-		if mark = found; returned && found == records.MarkTwinYields {
+		if mark = found; returned && found == marks.TwinYields {
 			mark = ""
 		}
 	}

@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"github.com/fengqiao/fengqiao/node/domain"
+	"github.com/fengqiao/fengqiao/node/internal/core/marks"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
 )
 
@@ -51,7 +52,7 @@ func NewestAnswer(r *domain.Record) (answer PetitionAnswer, found bool) {
 
 // answerRank returns the place in petitionAnswers of the answer that an entry brings, or -1.
 func answerRank(e domain.Entry) int {
-	if e.Step == "import" || records.MarkOf(e) == records.MarkOverruled {
+	if e.Step == "import" || marks.Of(e) == marks.Overruled {
 		for n, a := range slices.Backward(petitionAnswers) {
 			if slices.Contains(e.Changed, a.Text) || slices.Contains(e.Changed, a.Decision) {
 				return n

@@ -7,6 +7,7 @@ import (
 
 	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/node/domain"
+	"github.com/fengqiao/fengqiao/node/internal/core/marks"
 	"github.com/fengqiao/fengqiao/node/internal/core/policy"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
 )
@@ -125,7 +126,7 @@ func (h history) withCorrectedDates(l Letter, stood int) Letter {
 // quotedDecisions returns the county's decisions that the township's box entered in its place, after the order had refused them.
 func quotedDecisions(steps []domain.Entry) (out []domain.Entry) {
 	for _, e := range steps {
-		if records.MarkOf(e) == records.MarkOverruled && e.Inputs["quote"] != nil {
+		if marks.Of(e) == marks.Overruled && e.Inputs["quote"] != nil {
 			at, _ := e.Inputs["start"].(int64)
 			out = append(out, domain.Entry{Op: e.Op, Step: records.Text(e.Inputs["document"]), Effect: domain.AssistDone, At: at, Sealed: e.Sealed,
 				Actor:  envelope.Actor{Organisation: records.Text(e.Inputs["to"])},

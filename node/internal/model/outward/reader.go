@@ -9,6 +9,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/app"
 	"github.com/fengqiao/fengqiao/node/internal/core/ledger"
+	"github.com/fengqiao/fengqiao/node/internal/core/marks"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
 	"github.com/fengqiao/fengqiao/node/internal/core/released"
 	"github.com/fengqiao/fengqiao/node/internal/lib/errs"
@@ -25,7 +26,7 @@ func NewReader(a *app.App, to app.Destination) Reader { return Reader{a, to} }
 
 // Release returns the words of a text for an outlet. One that waits for the desk's check has none.
 func Release[A released.Portal | released.Message | released.System](rd Reader, t *Text) (released.Text[A], error) {
-	if t != nil && t.State == records.AnswerWaits {
+	if t != nil && t.State == marks.AnswerWaits {
 		return released.Text[A]{}, nil
 	}
 	words, err := rd.Open(t)
@@ -122,11 +123,11 @@ func (rd Reader) addSuccessors(told *Told, r *domain.Record, path []envelope.Rec
 	return nil
 }
 
-func hasMark(t Told) bool { return records.AnswerOf(*t.Ending).State != "" }
+func hasMark(t Told) bool { return marks.AnswerOf(*t.Ending).State != "" }
 
 func successorsOf(r *domain.Record) (ids []envelope.RecordID) {
 	for _, e := range slices.Concat(r.Steps, r.Appended) {
-		if tie, _ := records.TieOf(&e); e.To != domain.StateConverted && tie != records.MarkAlongside {
+		if tie, _ := marks.TieOf(&e); e.To != domain.StateConverted && tie != marks.Alongside {
 			continue
 		}
 		if id, err := envelope.ParseRecordID(records.Text(e.Inputs["record"])); err == nil && !slices.Contains(ids, id) {

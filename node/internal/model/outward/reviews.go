@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"github.com/fengqiao/fengqiao/node/domain"
+	"github.com/fengqiao/fengqiao/node/internal/core/marks"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
 	"github.com/fengqiao/fengqiao/node/internal/lib/seal"
 	"github.com/fengqiao/fengqiao/node/internal/model/letters"
@@ -43,7 +44,7 @@ func Reviews(r *domain.Record) (out []Review) {
 			}
 		}
 		review := Review{Entry: e, former: former, What: domain.Text{ZH: answer.Title.ZH + "：" + says.ZH, EN: answer.Title.EN + ": " + says.EN}}
-		checked := e.Effect == domain.Move || records.MarkOf(e) == records.MarkOverruled // A correction may put any words in the field.
+		checked := e.Effect == domain.Move || marks.Of(e) == marks.Overruled // A correction may put any words in the field.
 		if name, named := then.SealedAt(answer.Paper+"_organ", seal.Full); named && checked {
 			review.Organ = &Text{Of: r, Entry: e, sealed: &name}
 		}

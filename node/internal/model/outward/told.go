@@ -12,12 +12,13 @@ import (
 
 	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/node/domain"
+	"github.com/fengqiao/fengqiao/node/internal/core/marks"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
 )
 
 // Text is something that was written for outsiders. Release returns its words.
 type Text struct {
-	records.AnswerMark
+	marks.AnswerMark
 	Of       *domain.Record
 	Entry    domain.Entry
 	Occasion Occasion
@@ -73,7 +74,7 @@ func (t Told) LastSealed() *Text {
 func Own(def *domain.Definition, r *domain.Record) (t Told) {
 	state := ""
 	for _, e := range history(r) {
-		text := Text{AnswerMark: records.AnswerOf(e), Of: r, Entry: e, sealed: records.FullValue(e.Sealed, records.InAnswer)}
+		text := Text{AnswerMark: marks.AnswerOf(e), Of: r, Entry: e, sealed: records.FullValue(e.Sealed, marks.InAnswer)}
 		step, known := def.Step(stepOf(e))
 		if known {
 			text.Occasion = OccasionOf(def, step, state)
@@ -82,7 +83,7 @@ func Own(def *domain.Definition, r *domain.Record) (t Told) {
 			t.move(def, e)
 			state = e.To
 		}
-		switch tie, _ := records.TieOf(&e); {
+		switch tie, _ := marks.TieOf(&e); {
 		case tie != "":
 			text.Occasion = Move
 		case text.State != "" && text.Occasion == None:
@@ -113,7 +114,7 @@ func history(r *domain.Record) []domain.Entry {
 		place[e.Op] = 2*i + 1
 	}
 	for _, e := range r.Appended {
-		if mark := records.AnswerOf(e); mark.State != "" {
+		if mark := marks.AnswerOf(e); mark.State != "" {
 			all, place[e.Op] = append(all, e), 2*mark.After
 		}
 	}
@@ -143,11 +144,11 @@ func (t *Told) move(def *domain.Definition, e domain.Entry) {
 }
 
 func (t *Told) add(text Text) {
-	if text.State == records.AnswerWaits {
+	if text.State == marks.AnswerWaits {
 		t.Waiting = append(t.Waiting, text)
 		return
 	}
-	decided := text.State == records.AnswerSent || text.State == records.AnswerDeclined
+	decided := text.State == marks.AnswerSent || text.State == marks.AnswerDeclined
 	if decided && (isResult(text) || text.Entry.Effect == domain.Note && text.Occasion != Move) {
 		t.Waiting, t.excused = nil, isResult(text)
 	}
@@ -165,6 +166,6 @@ func Interim(r *domain.Record) *Text {
 	if e == nil {
 		return nil
 	}
-	return &Text{AnswerMark: records.AnswerMark{State: records.AnswerSent}, Of: r, Entry: *e, Occasion: Move,
+	return &Text{AnswerMark: marks.AnswerMark{State: marks.AnswerSent}, Of: r, Entry: *e, Occasion: Move,
 		sealed: records.FullValue(e.Sealed, domain.InNote)}
 }

@@ -5,6 +5,7 @@ import (
 
 	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/node/domain"
+	"github.com/fengqiao/fengqiao/node/internal/core/marks"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
 )
 
@@ -38,7 +39,7 @@ func hadReader(def *domain.Definition, r *domain.Record, at int) bool {
 // valueGiven returns a field as a step left it, with the corrections that earlier releases passed on.
 func valueGiven(r *domain.Record, at int, path string) *envelope.SealedField {
 	for _, e := range r.Steps[at+1:] {
-		if slices.Contains(e.Changed, path) && (e.To != "" && e.To != e.From || records.AnswerOf(e).State != "") {
+		if slices.Contains(e.Changed, path) && (e.To != "" && e.To != e.From || marks.AnswerOf(e).State != "") {
 			return records.FullValue(e.WasSealed, path)
 		}
 	}
@@ -48,7 +49,7 @@ func valueGiven(r *domain.Record, at int, path string) *envelope.SealedField {
 // UnmarkedResult returns the result that an earlier release recorded, or nil. It also answered the tickets merged into the matter.
 func UnmarkedResult(def *domain.Definition, r *domain.Record) *Text {
 	told := Own(def, r)
-	if told.Ending == nil || records.AnswerOf(*told.Ending).State != "" {
+	if told.Ending == nil || marks.AnswerOf(*told.Ending).State != "" {
 		return nil
 	}
 	if told.Final != nil && told.Final.State == "" {

@@ -10,6 +10,7 @@ import (
 	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/core/catalog"
+	"github.com/fengqiao/fengqiao/node/internal/core/marks"
 	"github.com/fengqiao/fengqiao/node/internal/core/matter"
 	"github.com/fengqiao/fengqiao/node/internal/core/policy"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
@@ -134,7 +135,7 @@ func (b *Search) recountFirst(ctx context.Context, def *domain.Definition, r *do
 	}
 	_, err = b.Matters.StepWith(ctx, b.Ledger.SystemCaller(r.Custodian), r.ID, records.StepRestate, "",
 		matter.Input{Fields: map[string]any{fieldFirst: true}},
-		map[string]any{domain.InRelation: records.MarkRecounted, domain.InStart: r.Steps[registered].At})
+		marks.Recounted.With(map[string]any{domain.InStart: r.Steps[registered].At}))
 	return err
 }
 

@@ -9,6 +9,7 @@ import (
 
 	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/node/domain"
+	"github.com/fengqiao/fengqiao/node/internal/core/marks"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
 	"github.com/fengqiao/fengqiao/node/internal/lib/errs"
 	"github.com/fengqiao/fengqiao/node/internal/lib/seal"
@@ -270,7 +271,7 @@ func (m *matter) keepsAdditionOf(other *matter) bool {
 	merged := slices.ContainsFunc(r.Steps, merges) || slices.ContainsFunc(r.Undecided(), mergesLate)
 	return merged && slices.ContainsFunc(r.Appended, func(e domain.Entry) bool {
 		note := records.FullValue(e.Sealed, domain.InNote)
-		copies := e.Step == records.StepSignal || records.MarkOf(e) == records.MarkCalledAgain
+		copies := e.Step == records.StepSignal || marks.Of(e) == marks.CalledAgain
 		return copies && note != nil && slices.ContainsFunc(m.w.boxes, func(b *box) bool {
 			text, err := b.Ledger.Open(r, *note)
 			return err == nil && slices.ContainsFunc(m.w.markersIn(text), func(k *marker) bool {
@@ -353,7 +354,7 @@ func (m *matter) awaitsAnswer() bool {
 	}
 	return !records.IsOpen(m.kind, lead) && !slices.ContainsFunc(r.Appended, func(e domain.Entry) bool {
 		reopened := slices.ContainsFunc(lead.Steps, func(s domain.Entry) bool { return s.Step == "reopen" && s.At > e.At })
-		return !reopened && oneOf(records.AnswerOf(e).State, records.AnswerSent, records.AnswerDeclined)
+		return !reopened && oneOf(marks.AnswerOf(e).State, marks.AnswerSent, marks.AnswerDeclined)
 	})
 }
 
@@ -399,7 +400,7 @@ func (m *matter) protection() (p protection) {
 				p.team = append(p.team, m.w.box("C").code) // It was sent to the county.
 			}
 			p.released = p.released || part.kind.Family == domain.FamilyMediation && r.Number != "" || // An accepted case knows its parties.
-				slices.ContainsFunc(r.Appended, func(e domain.Entry) bool { return records.MarkOf(e) == records.MarkReleased })
+				slices.ContainsFunc(r.Appended, func(e domain.Entry) bool { return marks.Of(e) == marks.Released })
 		}
 	}
 	return p

@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"github.com/fengqiao/fengqiao/node/domain"
+	"github.com/fengqiao/fengqiao/node/internal/core/marks"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
 	"github.com/fengqiao/fengqiao/node/internal/core/view"
 )
@@ -28,7 +29,7 @@ func (w *world) twinsAreNoticed() {
 		pair := []*matter{m, w.matter(m.name + twinEnding)}
 		if pair[1] == nil || slices.ContainsFunc(pair, func(m *matter) bool {
 			r := m.record()
-			return r.Erased || r.Merged() || domain.Restricted(m.kind, r) || len(records.Ties(r, records.MarkTwinKeeps, records.MarkTwinYields)) > 0
+			return r.Erased || r.Merged() || domain.Restricted(m.kind, r) || len(records.Ties(r, marks.TwinKeeps, marks.TwinYields)) > 0
 		}) {
 			continue
 		}

@@ -1,7 +1,6 @@
-package records
+package marks
 
 import (
-	"slices"
 	"strings"
 
 	"github.com/fengqiao/fengqiao/node/domain"
@@ -30,15 +29,4 @@ func CutCopiedAddition(note string) (number, words string, isCopy bool) {
 		}
 	}
 	return "", "", false
-}
-
-// IsCopiedAddition reports whether a note is such a copy from a record, under any number that the record has had.
-func IsCopiedAddition(note string, from *domain.Record) bool {
-	number, _, isCopy := CutCopiedAddition(note)
-	return isCopy && (number == from.Number || slices.Contains(OtherNumbers(from), number))
-}
-
-// MayCopyAddition reports whether an entry is of a sort that holds such a note: the box's own, or that of a repeated call.
-func MayCopyAddition(e domain.Entry) bool {
-	return e.Step == StepSignal && MarkOf(e) == "" || MarkOf(e) == MarkCalledAgain
 }

@@ -1,21 +1,16 @@
-package records
+package marks
 
 import (
 	"slices"
 	"strconv"
 	"strings"
 
-	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/node/domain"
-	"github.com/fengqiao/fengqiao/node/internal/lib/seal"
 )
 
-// A step carries its text for outsiders in its own operation, in two inputs that every release folds on any step, shows on none,
-// and takes from no request. So the text is undone, adopted, granted and erased together with its step.
-const (
-	InAnswer     = domain.InName   // the sealed text
-	InAnswerMark = domain.InClocks // an AnswerMark
-)
+// InAnswer is the sealed input in which a step carries its text for outsiders, so that text is undone, adopted, granted and erased
+// together with the step. Every release folds it and its AnswerMark on any step, shows them on none, and takes them from no request.
+const InAnswer = domain.InName
 
 // What became of a step's text for outsiders.
 const (
@@ -33,8 +28,8 @@ type AnswerMark struct {
 	After      int  // The matter had this many steps. That places a note among them without trusting clocks.
 }
 
-// Input returns the mark as it is stored.
-func (m AnswerMark) Input() []string {
+// Set stores the mark among the open values of its step.
+func (m AnswerMark) Set(open map[string]any) {
 	words := []string{"after_" + strconv.Itoa(m.After), m.State}
 	if m.Restricted {
 		words = append(words, "restricted")
@@ -42,11 +37,13 @@ func (m AnswerMark) Input() []string {
 	if m.Shared {
 		words = append(words, "shared")
 	}
-	return words
+	open[domain.InClocks] = words
 }
 
-// ParseAnswerMark reads what Input returned.
-func ParseAnswerMark(input any) AnswerMark {
+// AnswerIn reads what Set stored.
+func AnswerIn(open map[string]any) AnswerMark { return parseAnswer(open[domain.InClocks]) }
+
+func parseAnswer(input any) AnswerMark {
 	words, _ := input.([]string)
 	if len(words) < 2 || !strings.HasPrefix(words[1], "answer_") {
 		return AnswerMark{}
@@ -59,12 +56,4 @@ func ParseAnswerMark(input any) AnswerMark {
 }
 
 // AnswerOf returns the mark of an entry.
-func AnswerOf(e domain.Entry) AnswerMark { return ParseAnswerMark(e.Inputs["clocks"]) }
-
-// FullValue returns the unmasked value at a path, or nil.
-func FullValue(sealed []envelope.SealedField, path string) *envelope.SealedField {
-	if at := slices.IndexFunc(sealed, func(s envelope.SealedField) bool { return s.Path == path && s.Part == seal.Full }); at >= 0 {
-		return &sealed[at]
-	}
-	return nil
-}
+func AnswerOf(e domain.Entry) AnswerMark { return parseAnswer(e.Inputs["clocks"]) }
