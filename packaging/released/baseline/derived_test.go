@@ -76,6 +76,7 @@ func keepFigures(t *testing.T, release released.Release, demo string) {
 	}
 	recount()
 	b.Change(boxtest.Today(t))
+	b.InstallerIsAt(t, "trying") // Otherwise the level rises between the two readings, and brings other deadlines.
 	kept := figuresOf(t, b)
 	for figure, sums := range recount() {
 		if kept[figure] != sums {

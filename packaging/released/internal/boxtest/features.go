@@ -79,7 +79,8 @@ func AsProgram(t *testing.T, method, url, key, body string) string {
 // SendMatter has a program send the one matter of the samples, and returns its ID.
 func SendMatter(t *testing.T, url, key string) string {
 	t.Helper()
-	answer := AsProgram(t, http.MethodPost, url+"/api/v1/matters", key, `{"kind": "event", "fields": {"title": "`+ProgramTitle+`", "type": "01"}}`)
+	const matter = `{"kind": "event", "fields": {"title": "` + ProgramTitle + `", "type": "01"}}`
+	answer := AsProgram(t, http.MethodPost, url+"/api/v1/matters", key, matter)
 	var receipt struct{ ID string }
 	if err := json.Unmarshal([]byte(answer), &receipt); err != nil {
 		t.Fatalf("%v: %s", err, answer)
