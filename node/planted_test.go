@@ -302,8 +302,6 @@ func TestPlantedPerson(t *testing.T) {
 			succeed(t, err)
 		}
 	}
-	_, postponed := county.County().PostponeLevel() // The week must pass at level 2.
-	succeed(t, postponed)
 	for _, box := range []*countyBox{county, first, second} {
 		box.clock.ahead.Add((matter.ErasingWait + time.Minute).Milliseconds())
 	}

@@ -322,7 +322,8 @@ func TestBoxThatRaisedItselfStillJoinsACountyAtTheBaseline(t *testing.T) {
 //test:long
 func TestCountyRaisesItselfOnlyOnWhatItHears(t *testing.T) {
 	t.Parallel()
-	county, a, b := upgradedBox(t, countyCode, envelope.BaselineLevel), upgradedBox(t, townA, envelope.BaselineLevel), upgradedBox(t, townB, envelope.BaselineLevel)
+	county := upgradedBox(t, countyCode, envelope.BaselineLevel)
+	a, b := upgradedBox(t, townA, envelope.BaselineLevel), upgradedBox(t, townB, envelope.BaselineLevel)
 	federate(t, county, a)
 	runFor(t, 2*oneDay, county, a)
 	b.restartAfter(t, 2*oneDay, func() { b.version = "2" })

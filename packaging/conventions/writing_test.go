@@ -9,7 +9,7 @@ import (
 var ownOperations = map[string]string{
 	"core/matter.StageDraft":        "It is the pipeline's commit, and validates.",
 	"core/ledger":                   "It lies below the pipeline, and writes key grants, merges and repairs without any text.",
-	"core/facts.putJournal":         "A fact is no record that people read, and holds no personal data.",
+	"core/facts.write":              "A fact is no record that people read, and holds no personal data.",
 	"core/custody.renew":            "The box moves a record to a newer version of its kind.",
 	"core/matter.restateAccusation": "The box moves an accusation to a newer version of its kind, and names its readers.",
 	"core/matter.Renumber":          "The box replaces a number that was given twice.",

@@ -24,7 +24,7 @@ var (
 func TestRulesLevelsAreOnTheUpgradePageAlone(t *testing.T) {
 	t.Parallel()
 	var want []string
-	for level := 2; level <= envelope.Level; level++ {
+	for level := envelope.BaselineLevel; level <= envelope.Level; level++ {
 		want = append(want, strconv.Itoa(level))
 	}
 	for _, lang := range Languages {

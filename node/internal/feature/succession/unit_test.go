@@ -103,7 +103,7 @@ func TestMergedVillageHandsEverythingOver(t *testing.T) {
 		}
 		b.expectRow("heir", event.ID.String(), true)
 		b.Take("heir", after, "sign", matter.Input{})
-		late := b.MustCreate("walker", "event", "report_village", map[string]any{"title": "井盖丢失", "type": "01", "village": oldVillage})
+		late := b.MustCreate("walker", "event", "report", map[string]any{"title": "井盖丢失", "type": "01", "village": oldVillage})
 		for _, got := range []string{
 			late.Holder, late.Text("village"), b.MustRecord(zone.ID).Text("village"), strings.Join(b.MustRecord(plan.ID).List("units"), " "),
 		} {
@@ -140,7 +140,7 @@ func TestWorkAtAClosedUnitWaitsInSight(t *testing.T) {
 	withTwoVillages(t, func(t *testing.T, b twoVillages) {
 		event := b.dispatched(map[string]any{})
 		b.turn("retire", oldVillage)
-		report := b.MustCreate("walker", "event", "report_village", map[string]any{"title": "井盖丢失", "type": "01"})
+		report := b.MustCreate("walker", "event", "report", map[string]any{"title": "井盖丢失", "type": "01"})
 		b.expectRow("duty", event.ID.String(), true)
 		b.expectRow("duty", report.ID.String(), true)
 		b.expectRow("system", "succession/"+oldVillage, true)
@@ -156,7 +156,7 @@ func TestWorkAtAClosedUnitWaitsInSight(t *testing.T) {
 		b.Start()
 		b.expectRow("heir", report.ID.String(), true)
 		b.expectRow("system", "succession/"+oldVillage, false)
-		if b.unit(oldGrid).Text("parent") != newVillage || b.Level() == 4 && b.MustRecord(event.ID).Holder != newVillage {
+		if b.unit(oldGrid).Text("parent") != newVillage || b.MustRecord(event.ID).Holder != newVillage {
 			t.Error("the handover was not finished after the start")
 		}
 	})
@@ -179,8 +179,8 @@ func TestMergerKeepsProtectedMattersClosed(t *testing.T) {
 			t.Error("moving the roles opened a restricted matter")
 		}
 		b.merge("leader", oldVillage, "")
-		if reads := slices.Contains(b.Readers(restricted.ID), "heir"); reads != (b.Level() == 4) {
-			t.Errorf("after the leader's step the successor reads it: %v", reads)
+		if !slices.Contains(b.Readers(restricted.ID), "heir") {
+			t.Error("the successor does not read it after the leader's step")
 		}
 		b.merge("security", oldVillage, "")
 		_, err := b.Step(t.Context(), b.People["duty"], accusation.ID, "name", "",
@@ -206,7 +206,7 @@ func TestGridsStayDuringAResponse(t *testing.T) {
 func TestMergersAndRenamesKeepPastFigures(t *testing.T) {
 	withTwoVillages(t, func(t *testing.T, b twoVillages) {
 		b.dispatched(map[string]any{})
-		b.MustCreate("walker", "event", "report_village", map[string]any{"title": "井盖丢失", "type": "01", "village": oldVillage})
+		b.MustCreate("walker", "event", "report", map[string]any{"title": "井盖丢失", "type": "01", "village": oldVillage})
 		dispute := b.NewDispute("宅基地纠纷")
 		scheme := apptest.Call[assessment.AssessmentList](b.Box, "leader", "listAssessments", "", nil).Model
 		scheme.Level = domain.LevelVillage

@@ -126,8 +126,9 @@ func TestStoredSampleOfTheCount(t *testing.T) {
 
 func TestStoredSampleOfTheMessages(t *testing.T) {
 	t.Parallel()
+	plan := &Plan{7, map[Reason][]string{silent: {"330681104"}}}
 	for sample, want := range map[string]any{
-		`{"not_before":5,"plan":{"at":7,"waits":{"silent":["330681104"]}}}`: &Question{0, 5, &Plan{7, map[Reason][]string{silent: {"330681104"}}}},
+		`{"not_before":5,"plan":{"at":7,"waits":{"silent":["330681104"]}}}`: &Question{0, 5, plan},
 		`{"level":6}`: &Question{Level: 6},
 		`{"ran_ms":3,"not_before":5,"upgrading":true,"unsure":true}`: &Report{3, 5, true, true},
 	} {
