@@ -52,8 +52,15 @@ describe('what is typed', () => {
 describe('a code that the table lacks', () => {
   const choicesOf = (type: Field['type'], v: unknown) => {
     const field = { key: 'f', type, table: 'of_a_later_release', title: { zh: 'f', en: 'f' } } as Field
-    const { choices, problem } = useField({ field, path: 'f', values: { f: v }, standing: { f: { v } }, errors: {} }, () => undefined)
-    return [choices.value.map((c) => c.text), problem.value]
+    let shown: unknown[] = []
+    mount({
+      setup: () => {
+        const { choices, problem } = useField({ field, path: 'f', values: { f: v }, standing: { f: { v } }, errors: {} }, () => undefined)
+        shown = [choices.value.map((c) => c.text), problem.value]
+        return () => null
+      },
+    })
+    return shown
   }
   it('stays a choice while it stands in the field', () => {
     expect(choicesOf('code', 'z9')).toEqual([['z9'], ''])

@@ -3,6 +3,7 @@ package answers_test
 import (
 	"errors"
 	"maps"
+	"reflect"
 	"slices"
 	"testing"
 	"time"
@@ -13,7 +14,6 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/core/figure"
 	"github.com/fengqiao/fengqiao/node/internal/core/marks"
 	"github.com/fengqiao/fengqiao/node/internal/core/matter"
-	"github.com/fengqiao/fengqiao/node/internal/core/records"
 	"github.com/fengqiao/fengqiao/node/internal/core/view"
 	"github.com/fengqiao/fengqiao/node/internal/lib/errs"
 	"github.com/fengqiao/fengqiao/node/internal/model/outward"
@@ -213,10 +213,11 @@ func TestOnlyAFilingWithAnAnswerCountsAsAnswered(t *testing.T) {
 }
 
 func TestStoredMark(t *testing.T) {
-	stored := []string{"after_4", "answer_sent", "restricted", "shared"}
+	stored, written := map[string]any{"_clocks": []string{"after_4", "answer_sent", "restricted", "shared"}}, map[string]any{}
 	want := marks.AnswerMark{State: marks.AnswerSent, Shared: true, Restricted: true, After: 4}
-	if got := records.ParseAnswerMark(stored); got != want || !slices.Equal(want.Input(), stored) {
-		t.Errorf("read %+v, wrote %q", got, want.Input())
+	want.Set(written)
+	if got := marks.AnswerIn(stored); got != want || !reflect.DeepEqual(written, stored) {
+		t.Errorf("read %+v, wrote %q", got, written)
 	}
 }
 

@@ -54,7 +54,7 @@ func TestSourcesDeadlineThroughAnUpgrade(t *testing.T) {
 		if w.playAll(t, "hotline ticket m1 due=yes; a.duty accept m1; a.duty resolve m1 silent=yes; a.duty reopen m1"); runs() {
 			t.Fatal("the earlier kind did not stop the deadline")
 		}
-		w.check(w.box("C").Raise(t.Context()))
+		w.check(w.box("C").Raise(t.Context(), envelope.Level))
 		if w.playAll(t, "time pass 11m; time pass 11m; a.duty resolve m1 silent=yes"); !runs() {
 			t.Error("the deadline does not run, although no answer has left")
 		}
