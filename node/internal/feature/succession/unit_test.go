@@ -124,7 +124,7 @@ func TestMergedVillageHandsEverythingOver(t *testing.T) {
 		b.expectRow("security", "succession/"+oldVillage, true)
 		b.merge("security", oldVillage, "")
 		b.expectRow("security", "succession/"+oldVillage, false)
-		if holder := b.MustRecord(event.ID).Holder; b.Level() == 4 && holder != newVillage {
+		if holder := b.MustRecord(event.ID).Holder; holder != newVillage {
 			t.Errorf("after the roles have moved the event is at %s", holder)
 		}
 		if grants := b.Ledger.Policy.Load().Accounts[b.People["cadre"].User].Grants; len(grants) != 1 || grants[0].Organisation != newVillage {

@@ -99,7 +99,7 @@ func TestWorkFollowsRolesThatMoveByHand(t *testing.T) {
 			}
 			b.expectRow("heir", r.ID.String(), true)
 		}
-		if event = b.MustRecord(event.ID); b.Level() == 4 && event.Holder != newVillage {
+		if event = b.MustRecord(event.ID); event.Holder != newVillage {
 			t.Errorf("the event stays at %s", event.Holder)
 		}
 		b.Take("heir", event, "return", matter.Input{Inputs: map[string]any{"reason": "other"}, Note: "村里办不了"})
