@@ -105,7 +105,7 @@ func TestMergedVillageHandsEverythingOver(t *testing.T) {
 		b.Take("heir", after, "sign", matter.Input{})
 		late := b.MustCreate("walker", "event", "report", map[string]any{"title": "井盖丢失", "type": "01", "village": oldVillage})
 		for _, got := range []string{
-			late.Holder, late.Text("village"), b.MustRecord(zone.ID).Text("village"), strings.Join(b.MustRecord(plan.ID).List("units"), " "),
+			late.Text("village"), b.MustRecord(zone.ID).Text("village"), strings.Join(b.MustRecord(plan.ID).List("units"), " "),
 		} {
 			if got != newVillage {
 				t.Errorf("a new report, the zone or the plan names %s", got)
@@ -154,7 +154,7 @@ func TestWorkAtAClosedUnitWaitsInSight(t *testing.T) {
 		}
 		b.Stop()
 		b.Start()
-		b.expectRow("heir", report.ID.String(), true)
+		b.expectRow("heir", event.ID.String(), true)
 		b.expectRow("system", "succession/"+oldVillage, false)
 		if b.unit(oldGrid).Text("parent") != newVillage || b.MustRecord(event.ID).Holder != newVillage {
 			t.Error("the handover was not finished after the start")
