@@ -136,7 +136,7 @@ func TestNewBoxBesideTheBaseline(t *testing.T) {
 		county, _ := foundCounty(t, envelope.BaselineLevel-1, before, boxtest.FreeAddress(t))
 		town, _ := boxtest.Found(t, now, boxtest.TownCode, boxtest.OlderCounty)
 		token := boxtest.TokenOf(county.Tool("county", "token", "--for", boxtest.TownCode))
-		if _, err := town.Try("", "join", token); !strings.Contains(fmt.Sprint(err), "level") {
+		if _, err := town.Try("", "join", token); !strings.Contains(fmt.Sprint(err), "newer rules than the county has in force") {
 			t.Fatalf("a new box that joins below the baseline's level is told: %v", err)
 		}
 		county.Tool("county", "level", fmt.Sprint(envelope.BaselineLevel))

@@ -17,8 +17,8 @@ import (
 // names the other. If it stays, it does what cannot wait, and nothing is lost until the other follows.
 func TestOutdatedBoxBesideToday(t *testing.T) {
 	atLevels(t, func(t *testing.T, level uint16) {
-		for _, behind := range []string{"枫桥镇", "诸暨市"} {
-			t.Run(behind, func(t *testing.T) {
+		for name, behind := range map[string]string{"older township": "枫桥镇", "older county": "诸暨市"} {
+			t.Run(name, func(t *testing.T) {
 				t.Parallel()
 				upgradeBesideOutdated(t, level, behind)
 			})

@@ -25,7 +25,7 @@ type Network struct {
 // NewNetwork forwards to target until the test ends.
 func NewNetwork(t *testing.T, target string) *Network {
 	t.Helper()
-	l, err := net.Listen("tcp", FreeAddress(t))
+	l, err := net.Listen("tcp", "127.0.0.1:0")
 	if err != nil {
 		t.Fatal(err)
 	}
