@@ -309,7 +309,8 @@ func compile(document []byte, routes []route.Route) (*schemas, error) {
 	}
 	c := jsonschema.NewCompiler()
 	c.DefaultDraft(jsonschema.Draft2020)
-	if err := c.AddResource("openapi.json", doc); err != nil {
+	const name = "file:///openapi.json" // A relative name fails in a working directory whose path is not ASCII.
+	if err := c.AddResource(name, doc); err != nil {
 		return nil, err
 	}
 	s := &schemas{byRoute: map[string]*jsonschema.Schema{}}
@@ -318,7 +319,7 @@ func compile(document []byte, routes []route.Route) (*schemas, error) {
 		if in == nil {
 			continue
 		}
-		if s.byRoute[r.ID], err = c.Compile("openapi.json#/components/schemas/" + in.Name()); err != nil {
+		if s.byRoute[r.ID], err = c.Compile(name + "#/components/schemas/" + in.Name()); err != nil {
 			return nil, err
 		}
 	}

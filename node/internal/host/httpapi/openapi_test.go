@@ -7,6 +7,7 @@ import (
 	"flag"
 	"fmt"
 	"os"
+	"path/filepath"
 	"testing"
 
 	"github.com/fengqiao/fengqiao/packaging/released"
@@ -32,6 +33,18 @@ func TestOpenAPI(t *testing.T) {
 	if !bytes.Equal(committed, doc) {
 		t.Fatal("openapi.json is not what the routes give: run `make api`")
 	}
+	if _, err := compile(doc, new(Server).routes()); err != nil {
+		t.Fatal(err)
+	}
+}
+
+func TestSchemasCompileInAChineseFolder(t *testing.T) {
+	doc, err := os.ReadFile("openapi.json")
+	dir := filepath.Join(t.TempDir(), "桌面")
+	if err = errors.Join(err, os.Mkdir(dir, 0o700)); err != nil {
+		t.Fatal(err)
+	}
+	t.Chdir(dir)
 	if _, err := compile(doc, new(Server).routes()); err != nil {
 		t.Fatal(err)
 	}
