@@ -43,7 +43,7 @@ func upgradeBesideOutdated(t *testing.T, level uint16, behind string) {
 		t.Errorf("health does not name the outdated box: %s", health)
 	}
 	work.atEachBox()
-	protected := protectsPeople(t, first)
+	protected := protectsPeople(t, first, first == town)
 	err := first.SignIn("lead01").Try(http.MethodPut, boxtest.RemarksPath, map[string]string{"text": "示例点评"}, nil)
 	if !strings.Contains(fmt.Sprint(err), `"code":"newer_rules"`) {
 		t.Errorf("what needs the baseline's level is answered with %v", err)
@@ -70,7 +70,7 @@ func upgradeBesideOutdated(t *testing.T, level uint16, behind string) {
 
 // failsItsTrial starts today's program on a box as an installer does, and then again as a package does.
 func failsItsTrial(t *testing.T, b *boxtest.Box, behind string) {
-	b.TrustPublisher(t)
+	file := b.TrustPublisher(t)
 	b.InstallerIsAt(t, "trying")
 	b.Restart(boxtest.Today(t))
 	for range 3 {
@@ -83,6 +83,7 @@ func failsItsTrial(t *testing.T, b *boxtest.Box, behind string) {
 		t.Error("the page of the upgrade does not name the outdated box")
 	}
 	b.InstallerIsAt(t, upgrade.Done)
+	admin.Do(http.MethodPut, "/upgrade/file", file, nil)
 	if err := admin.Try(http.MethodPost, "/upgrade", nil, nil); !strings.Contains(fmt.Sprint(err), "请先升级 "+behind) {
 		t.Errorf("a further upgrade is answered with %v", err)
 	}
@@ -92,15 +93,18 @@ func failsItsTrial(t *testing.T, b *boxtest.Box, behind string) {
 	b.Start()
 }
 
-// protectsPeople has the desk take a cry for help and an accusation. It returns its check, to be made again later.
-func protectsPeople(t *testing.T, b *boxtest.Box) (check func()) {
+// protectsPeople has the desk take an accusation, and a grid member cry for help. It returns its check, to be made again later.
+func protectsPeople(t *testing.T, b *boxtest.Box, hasGrid bool) (check func()) {
 	const accusation = "举报镇长在修路工程中收受贿赂"
 	duty := b.SignIn("duty01")
-	danger := duty.Create("event", "register", map[string]any{"title": "有小孩掉进河里了，救命", "type": "01"})
+	var danger api.Record
+	if hasGrid { // The desk's own words raise no alarm.
+		danger = b.SignIn("grid01").Create("event", "report", map[string]any{"title": "有小孩掉进河里了，救命", "type": "01"})
+	}
 	held := duty.Create("event", "register", map[string]any{"title": accusation, "type": "01"})
 	check = func() {
 		t.Helper()
-		boxtest.Wait(t, "the danger raises no alarm", func() bool { return duty.Sees("/alarms", danger.ID) })
+		boxtest.Wait(t, "the danger raises no alarm", func() bool { return !hasGrid || duty.Sees("/alarms", danger.ID) })
 		var r api.Record
 		if duty.Do(http.MethodGet, "/records/"+held.ID, nil, &r); !r.Restricted || b.SignIn("lead01").Sees("/records/"+held.ID, accusation) {
 			t.Errorf("the accusation is not restricted: %+v", r.RecordRow)

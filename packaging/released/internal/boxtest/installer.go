@@ -1,10 +1,12 @@
 package boxtest
 
 import (
+	"bytes"
 	"encoding/json"
 	"errors"
 	"os"
 	"path/filepath"
+	"runtime"
 	"testing"
 
 	"github.com/fengqiao/fengqiao/node/unstable/upgrade"
@@ -12,14 +14,19 @@ import (
 
 // These play root's installer for today's binary. The scenario from-release of packaging/faults runs the real one.
 
-// TrustPublisher pins a new key, so that the box reports to its installer. It returns the file of the private key.
-func (b *Box) TrustPublisher(t *testing.T) string {
+// TrustPublisher pins a new key, so that the box reports to its installer. It returns an upgrade file that is signed with it.
+func (b *Box) TrustPublisher(t *testing.T) []byte {
 	t.Helper()
 	private, public, err := upgrade.NewKey()
-	if err = errors.Join(err, upgrade.Pin(filepath.Join(b.config, installerDir), public)); err != nil {
+	key, unread := upgrade.PrivateKey(private)
+	if err = errors.Join(err, unread, upgrade.Pin(filepath.Join(b.config, installerDir), public)); err != nil {
 		t.Fatal(err)
 	}
-	return WriteFile(t, "publisher.key", string(private))
+	var file bytes.Buffer
+	if _, err := upgrade.Pack(&file, key, "2099.01.01.1+g00000000", map[string][]byte{runtime.GOARCH: []byte("a program")}); err != nil {
+		t.Fatal(err)
+	}
+	return file.Bytes()
 }
 
 // InstallerIsAt says how far the installer has got: it watches the new program at the step "trying".
