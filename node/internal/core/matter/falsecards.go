@@ -14,8 +14,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/lib/clock"
 )
 
-// calendarScope has all cards judged again when the calendar changes or a seat moves. It differs from the scope of
-// c2a23a44, which lists lifted cards in local.db and so makes that list again after an upgrade is taken back.
+// calendarScope has all cards judged again when the calendar changes or a seat moves.
 // A release that reads deadlines differently raises its number.
 func (b *Matters) calendarScope() (scope string, active bool, err error) {
 	if _, quality := b.Ledger.Clock.Now(); b.Ledger.Organisation() == "" || records.Unsure(quality) {

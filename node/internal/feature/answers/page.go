@@ -48,7 +48,7 @@ func (s *service) declare(v *view.Viewer, f lookup.Found, out *api.Record) error
 			out.PlannedAnswers[step.ID] = *m.answer(v, occasion, m.template(v, step, occasion))
 		}
 	}
-	// Below rules level 4 a case has no step for a mistake. Its form withdraws it with the text of that step.
+	// A case from before rules level 4 has no step for a mistake. Its form withdraws it with the text of that step.
 	cancel := &domain.Step{ID: "cancel", Effect: domain.Move, To: records.StateCancelled}
 	if _, has := f.Def.Step(cancel.ID); !has && f.Def.ID == records.KindMediation && m.occasion(cancel) == outward.End {
 		out.PlannedAnswers[cancel.ID] = *m.answer(v, outward.End, m.template(v, cancel, outward.End))

@@ -85,8 +85,7 @@ func (b *Cases) draft(c *route.Call, id envelope.RecordID, _ route.None) (out Ex
 	}
 	r, def := f.Record, f.Def
 	advice := c.Query("advice")
-	if _, _, known := v.Policy.Kind(kindExample); !known || def.Family != domain.FamilyMediation ||
-		advice == "" && r.Text(def.Search.Outcome) == "" {
+	if def.Family != domain.FamilyMediation || advice == "" && r.Text(def.Search.Outcome) == "" {
 		return out, errs.ErrNotFound
 	}
 	if domain.Restricted(def, r) || f.Sight < domain.FullSight(def) {

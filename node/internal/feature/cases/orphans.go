@@ -38,9 +38,6 @@ const (
 func (b *Cases) orphans(c *route.Call, _ route.None) (OrphanList, error) {
 	out := OrphanList{Items: []Orphan{}}
 	p := b.app.Node.Policy()
-	if _, _, known := p.Kind(kindExample); !known {
-		return out, nil
-	}
 	rows := b.app.Records.MergeIndexes(false, records.KeyOf("s", p.HomeOf(c.Caller, b.app.Node.Organisation()), kindExample, stateIssued))
 	for {
 		hit, more, err := rows.Next()

@@ -170,7 +170,7 @@ func (f evacuations) showAll(c policy.Caller, response *domain.Record) (Evacuati
 		shown, unread := f.show(list, response)
 		out.Items, err = append(out.Items, shown), errors.Join(err, unread)
 	}
-	if _, _, known := p.Kind(household.Kind); err != nil || !known || response.State != "active" || !p.Runs(c, response.Custodian) {
+	if err != nil || response.State != "active" || !p.Runs(c, response.Custodian) {
 		return out, err
 	}
 	running, err := f.runningLists(response.Custodian)

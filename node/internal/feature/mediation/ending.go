@@ -88,7 +88,7 @@ func firstMeeting(r *domain.Record) int64 {
 	return 0
 }
 
-// awaitsRules reports whether the kind, below rules level 4, demands a paper of an acceptance or a meeting that never took place.
+// awaitsRules reports whether a version from before rules level 4 demands a paper of an acceptance or a meeting that never took place.
 func awaitsRules(def *domain.Definition, r *domain.Record) bool {
 	if def.Level >= 4 || r.Import != "" || !r.Has("outcome") || r.Has("agreed_on") || firstMeeting(r) != 0 {
 		return false

@@ -21,7 +21,7 @@ const (
 	columnTownship = "_township"
 )
 
-// directories list who helps with disputes. From rules level 3 the whole county reads them. Unlike a shared
+// directories list who helps with disputes. The whole county reads them. Unlike a shared
 // library, each township lists its own people, so equal entries of two townships are not duplicates.
 var directories = []string{kindMediator, "committee", "expert", "association"}
 
