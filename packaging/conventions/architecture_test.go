@@ -88,7 +88,8 @@ var doors = map[string][]string{
 
 	"packaging/released/program":  {"packaging/released"}, // builds a release
 	"packaging/released/baseline": {},                     // tests that build releases
-	"packaging/released/internal/boxtest": {"node/api", "node/unstable/control", "packaging/internal/testclock", "packaging/released",
+	"packaging/released/internal/boxtest": {"cluster/envelope", "node/api", "node/unstable/control", "node/unstable/upgrade",
+		"packaging/internal/testclock", "packaging/released",
 		"packaging/test/ports"}, // runs releases as boxes
 
 	"cmd/fengqiao": {"*"},
@@ -115,13 +116,13 @@ var owners = map[string][]string{
 	"github.com/blevesearch/bleve":  {"search"},
 	"github.com/hashicorp/raft":     {"cluster"},
 	"github.com/hashicorp/go-hclog": {"cluster"},
-	"go.etcd.io/bbolt":              {"node/internal/core/store", "node/internal/host/window", "node/internal/lib/boltfile", "cluster",
+	"go.etcd.io/bbolt": {"node/internal/core/store", "node/internal/host/window", "node/internal/lib/boltfile", "cluster",
 		"packaging/released"},
-	"github.com/fxamacker/cbor":     {"cluster/envelope"},
-	"github.com/shirou/gopsutil":    {"node/internal/host/httpapi", "packaging/released"},
-	"github.com/prometheus":         {"node/internal/host/httpapi", "node/internal/host/window"},
-	"github.com/swaggest":           {"node/internal/host/httpapi"},
-	"github.com/santhosh-tekuri":    {"node/internal/host/httpapi"},
+	"github.com/fxamacker/cbor":  {"cluster/envelope"},
+	"github.com/shirou/gopsutil": {"node/internal/host/httpapi", "packaging/released"},
+	"github.com/prometheus":      {"node/internal/host/httpapi", "node/internal/host/window"},
+	"github.com/swaggest":        {"node/internal/host/httpapi"},
+	"github.com/santhosh-tekuri": {"node/internal/host/httpapi"},
 	"github.com/goccy/go-yaml": {"node/internal/core/catalog", "node/internal/host/httpapi", "node/internal/lib/topic",
 		"node/unstable/demo"},
 	"golang.org/x/crypto/argon2":    {"node/internal/lib/passwords"},

@@ -138,8 +138,8 @@ func TestASoleAdministratorWaitsForTheRulesLevel(t *testing.T) {
 	c, _, town, _ := apptest.NewCounty(t)
 	all := policy.NewAccount{Username: "clerk", Name: "文书", Grants: domain.SoleAdminGrants(town.Organisation(), true)}
 	town.Ledger.ConnectLevel(func() uint16 { return domain.LevelSoleAdmin - 1 })
-	if _, _, err := town.CreateAccount(t.Context(), town.Technician(), all); !fixture.RefusedAs(err, "grants: newer_rules") {
-		t.Fatalf("at the level of the last release: %v", err)
+	if _, _, err := town.CreateAccount(t.Context(), town.Technician(), all); !fixture.RefusedAs(err, "newer_rules") {
+		t.Fatalf("before its level: %v", err)
 	}
 	c.RaiseLevel()
 	hireSoleAdmin(t, town)

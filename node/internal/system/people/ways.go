@@ -109,6 +109,10 @@ func (b *People) prepareWays(c *route.Call, in *SignInWays) error {
 		return errs.ErrForbidden // a guest's
 	}
 	in.tidy()
+	// A box of level 2 that stands in would bind with the empty Entry, which some servers accept with any password.
+	if in.Base != "" && !p.HasLevel(domain.LevelFacts) {
+		return policy.ErrNewerRules()
+	}
 	if err := b.Ledger.Dialer().Refusal(); err != nil {
 		return err
 	}

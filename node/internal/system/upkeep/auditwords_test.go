@@ -146,6 +146,10 @@ func (s *source) values(at site) (out []string) {
 				out = append(out, left+right)
 			}
 		}
+	case *ast.CallExpr:
+		if lastName(e.Fun) == "string" {
+			return s.values(site{e.Args[0], at.dir, at.in})
+		}
 	case *ast.Ident, *ast.SelectorExpr:
 		for _, origin := range s.origins(at) {
 			out = append(out, s.values(origin)...)

@@ -49,7 +49,7 @@ func (m *matter) deadlines(b *box) []policy.Deadline {
 
 func TestSourcesDeadlineThroughAnUpgrade(t *testing.T) {
 	t.Parallel()
-	o := runAt(t, "reopened ticket", envelope.Level-1, everydayRoutes, func(w *world) {
+	o := runAt(t, "reopened ticket", envelope.BaselineLevel-1, everydayRoutes, func(w *world) {
 		runs := func() bool { return w.matter("m1").record().ClockRunning(records.ClockSource) }
 		if w.playAll(t, "hotline ticket m1 due=yes; a.duty accept m1; a.duty resolve m1 silent=yes; a.duty reopen m1"); runs() {
 			t.Fatal("the earlier kind did not stop the deadline")

@@ -144,7 +144,7 @@ func TestTheLinkOfADispatchThatCameLateEnds(t *testing.T) {
 
 func TestAnEventOfTheEarlierRulesIsAnsweredByLink(t *testing.T) {
 	t.Parallel()
-	o := runAt(t, "upgraded", envelope.Level-1, everydayRoutes, func(w *world) {
+	o := runAt(t, "upgraded", envelope.BaselineLevel-1, everydayRoutes, func(w *world) {
 		w.playAll(t, "a.duty event.register m1; a.duty dispatch m1 to=A.village")
 		w.check(w.box("C").Raise(t.Context(), envelope.Level))
 		w.playAll(t, "time pass 11m; a.duty paste m1; group answer m1; a.duty replace_link m1; a.duty paste m1; group answer m1 reply=done")
