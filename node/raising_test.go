@@ -163,7 +163,7 @@ func TestCountyRisesToTheBaselineOnceEveryBoxCan(t *testing.T) {
 	federate(t, county, a)
 	converge(t, time.Minute, county, a)
 	county.expectPlan(t, county, 0, "upgrading "+countyCode)
-	refused(t, "nothing_to_postpone", second(county.County().PostponeLevel()))
+	refused(t, "baseline_not_postponed", second(county.County().PostponeLevel()))
 	if s := status(t, county); s.NextLevel != envelope.BaselineLevel || s.LevelPlan.MayPostpone {
 		t.Errorf("the page offers level %d with %+v", s.NextLevel, s.LevelPlan)
 	}

@@ -64,11 +64,12 @@ func describe(plan Plan, level uint16, now int64, governs bool, name func(string
 			"Rules level %d is waiting, and then comes into force by itself, on %s at the earliest.", level, when)
 	}
 	if final {
-		text.ZH += "此后不能再退回升级前的版本。"
-		text.EN += " After that the upgrade cannot be taken back."
+		text.ZH += "在此之前还能退回 0.5，此后不能再退回。"
+		text.EN += " Until then a box can go back to 0.5; after that the upgrade cannot be taken back."
 	} else {
-		text.ZH += "在此之前，部分功能不能使用。"
-		text.EN += " Until then, some features are off."
+		text.ZH += "在此之前，不能用链接或短信回复、撤回留言、更正事件小类；信访和法律援助的期限请以告知书为准。启用后仍能退回 0.5。"
+		text.EN += " Until then, answers by link or text, withdrawing notes and correcting topics are off, " +
+			"and the deadlines of petitions and legal aid are those of their letters. A box can still go back to 0.5 afterwards."
 	}
 	out.Text = words.In(text, lang)
 	return out

@@ -300,8 +300,10 @@ func (r *Raiser) PostponeLevel() (until string, err error) {
 	defer r.deciding.Unlock()
 	plan, self, found := r.plan()
 	switch {
-	case !found || r.box.NextLevel() == envelope.BaselineLevel:
+	case !found:
 		return "", words.Refusal("nothing_to_postpone")
+	case r.box.NextLevel() == envelope.BaselineLevel:
+		return "", words.Refusal("baseline_not_postponed")
 	case !self.Governs:
 		return "", words.Refusal("county_postpones")
 	case r.report().Unsure: // A postponement only grows, so a wrong date would stay.

@@ -87,6 +87,10 @@ var sentences = map[string]domain.Text{
 	},
 	"nothing_to_postpone": {ZH: "没有等待自动启用的规则级别", EN: "no rules level is waiting to come into force by itself"},
 	"county_postpones":    {ZH: "请在县中心的机器上推迟", EN: "put it off on the county's box"},
+	"baseline_not_postponed": {
+		ZH: "第 5 级规则不能推迟；启用后仍能退回 0.5",
+		EN: "rules level 5 cannot be put off; a box can still go back to 0.5 afterwards",
+	},
 	"clock_before_postponing": {
 		ZH: "请先核对本机的时钟。核对之前，新规则不会自动启用",
 		EN: "check this box's clock first; until then the level does not rise by itself",

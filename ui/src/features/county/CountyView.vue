@@ -113,7 +113,7 @@ const silent = computed(() => data.value?.boxes.filter((b) => away(b) && !b.trou
     <RecoveryCard
       v-if="data.joined" :county="data" :may-make="data.governs && mayRun" :busy="making" :problem="notMade" @make="makeCode"
     />
-    <LevelCard v-if="mayRun" :county="data" />
+    <LevelCard :county="data" :may-change="mayRun" />
     <template v-if="data.joined">
       <StickCard v-if="hosts('duty_officer', 'leader')" @done="load" />
       <BoxTable :county="data" :may-act="data.governs && mayRun" @act="(deed, box) => (acting = { deed, box })" />

@@ -58,7 +58,10 @@ export const t = dictionary({
     en: 'They come into force once this box has run the new release for seven days. ' +
       'If it is to join a county that is not upgraded yet, join first or put this off.',
   },
-  'newrules.inForce': { zh: '现用第 {n} 级规则，是本版本最新的一级。', en: 'Rules level {n} is in force. It is the newest of this release.' },
+  'newrules.inForce': {
+    zh: '现用第 {n} 级规则，是本版本最新的一级。不能再退回更早的版本。',
+    en: 'Rules level {n} is in force. It is the newest of this release, and no box can go back to an earlier one.',
+  },
   'newrules.postpone': { zh: '推迟一周', en: 'Put off by a week' },
   'newrules.elsewhere': { zh: '要推迟或提前，请联系县里的系统管理员。', en: 'To change the time, ask the county’s system administrator.' },
   'newrules.sure': {
