@@ -602,18 +602,10 @@ type Record struct {
 	MeetAt int64 `json:"meet_at,omitempty"`
 	// PlannedAnswers is Action.Answer, by step, for the steps that are only offered after another one.
 	PlannedAnswers map[string]ActionAnswer `json:"planned_answers,omitempty"`
-	// Wording is set for the desk, if units read its wording in place of a report from outside.
+	// Wording is set for the desk. Units, messages and other systems get its wording in place of what was reported.
 	Wording *Wording `json:"wording,omitempty"`
 	// OnRestricting is set on an unrestricted case on whose source others still work.
 	OnRestricting *OnRestricting `json:"on_restricting,omitempty"`
-}
-
-// Wording is a proposal for StepInput.Wording. No unit reads it before it is sent with a step.
-type Wording struct {
-	Text    string   `json:"text"`
-	Hint    string   `json:"hint"`
-	Missing bool     `json:"missing,omitempty"` // The report, or something that was added, has not been worded yet.
-	Steps   []string `json:"steps"`             // that take a wording
 }
 
 // OnRestricting is what a form shows before it restricts a case.
@@ -736,9 +728,11 @@ type StepInput struct {
 	// Answer is the text that Action.Answer declares, and "" sends none. Without it, the result or the reason is sent, unless the matter is
 	// restricted. Merged reporters get only a text that is given here.
 	Answer *string `json:"answer,omitempty" maxLength:"8000"`
-	// Wording is what units read in place of a report whose reporter is withheld from them. Record.Wording names the steps that take it.
+	// Wording is what units read in place of the report. Record.Wording names the steps that take it.
 	// Until one is given, they read only the coded values.
 	Wording string `json:"wording,omitempty" maxLength:"8000"`
+	// Contact says that the reporter agrees to be contacted. The unit to which this step gives the matter gets their name and number.
+	Contact bool `json:"contact,omitempty"`
 	// KeepDispatch leaves the source of a case with its unit. Without it, a step that restricts the case takes that dispatch back.
 	KeepDispatch bool `json:"keep_dispatch,omitempty"`
 }

@@ -6912,6 +6912,26 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/wording": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Propose what a unit is to read of a report that is being typed
+         * @description Propose what a unit is to read of a report that is being typed. For grid_member, village_cadre, mediator, duty_officer, station_officer, leader, justice_officer, petition_officer, county_officer.
+         */
+        post: operations["proposeWording"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/workbench": {
         parameters: {
             query?: never;
@@ -11619,6 +11639,7 @@ export interface components {
         };
         StepInput: {
             answer?: null | string;
+            contact?: boolean;
             /** @description Values by the keys of the kind's fields. A group's items have keys such as people/0/name. */
             fields?: {
                 [key: string]: unknown;
@@ -12457,10 +12478,20 @@ export interface components {
             text?: string;
         };
         Wording: {
+            concerns?: string[];
+            contact?: boolean;
+            draft?: string;
             hint: string;
             missing?: boolean;
+            no_contact?: string[];
             steps: string[];
             text: string;
+        };
+        WordingInput: {
+            fields: {
+                [key: string]: unknown;
+            };
+            kind: string;
         };
         Words: {
             at: number;
@@ -29099,6 +29130,50 @@ export interface operations {
                 };
                 content: {
                     "application/json": components["schemas"]["Brought"];
+                };
+            };
+            400: components["responses"]["400"];
+            401: components["responses"]["401"];
+            403: components["responses"]["403"];
+            409: components["responses"]["409"];
+            413: components["responses"]["413"];
+            422: components["responses"]["422"];
+            429: components["responses"]["429"];
+            503: components["responses"]["503"];
+            /** @description Problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    proposeWording: {
+        parameters: {
+            query?: never;
+            header: {
+                "Idempotency-Key": string;
+                "X-CSRF-Token": string;
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["WordingInput"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Wording"];
                 };
             };
             400: components["responses"]["400"];

@@ -263,3 +263,8 @@ func (in Intake) awaitedWordings(_ context.Context, v *view.Viewer) (rows []view
 	})
 	return rows, err
 }
+
+// ProposeWording returns the proposal for a report that is still being typed.
+func ProposeWording(_ *view.Viewer, _ string, fields map[string]any) (api.Wording, error) {
+	return api.Wording{Draft: records.Text(fields[fieldContent]), Steps: []string{}}, nil
+}

@@ -28,8 +28,10 @@ type Input struct {
 	Note   string
 	// Answer is the step's text for outsiders. If it is nil, the box chooses a safe default.
 	Answer *string `json:",omitempty"`
-	// Wording is what units are to read of a withheld report from now on.
+	// Wording is what units are to read of a report from now on.
 	Wording string `json:",omitempty"`
+	// Contact gives the reporter's name and number to the unit that gets the matter with this step.
+	Contact bool `json:",omitempty"`
 	// KeepDispatch leaves the source of a case with its unit, although the request restricts the case.
 	KeepDispatch bool `json:",omitempty"`
 

@@ -58,6 +58,11 @@ func (s *Server) recordRoutes() []route.Route {
 			func(c *route.Call, in api.ScreeningInput) (api.Screening, error) {
 				return intake.Of(s.box.Matters).Questions(c.Caller, in)
 			}),
+		route.New(route.Route{Right: route.Matters, Method: route.Post, Path: "/wording", ID: "proposeWording", Repeat: route.Harmless,
+			Summary: "Propose what a unit is to read of a report that is being typed"},
+			func(c *route.Call, in api.WordingInput) (api.Wording, error) {
+				return intake.ProposeWording(s.box.Views.For(c.Caller), in.Kind, route.Fields(in.Fields))
+			}),
 		route.New(route.Route{Right: route.Anybody, Method: route.Get, Path: "/erasings", ID: "listErasings",
 			Summary: "What somebody wants erased: to agree to, to stop, or to hear of"},
 			func(c *route.Call, _ route.None) (api.ErasingList, error) { return s.box.Views.Erasures(c.Caller) }),
@@ -75,7 +80,7 @@ func (s *Server) createRecord(c *route.Call, in api.CreateInput) (api.Registered
 
 func (s *Server) takeStep(c *route.Call, id envelope.RecordID, in api.StepInput) (api.Record, error) {
 	input := matter.Input{Fields: route.Fields(in.Fields), Inputs: route.Fields(in.Inputs), Note: in.Note, Answer: in.Answer,
-		Wording: in.Wording, KeepDispatch: in.KeepDispatch}
+		Wording: in.Wording, Contact: in.Contact, KeepDispatch: in.KeepDispatch}
 	if _, err := s.box.Matters.Step(c.Context, c.Caller, id, c.Param("step"), in.Seen, input); err != nil {
 		return api.Record{}, err
 	}
