@@ -201,8 +201,28 @@ func (b *Ledger) loadPolicies() error {
 	if err := b.eachPolicyRecord(func(r *domain.Record) error { return b.absorbStored(view, r) }); err != nil {
 		return err
 	}
+	if err := b.loadDirectors(view); err != nil {
+		return err
+	}
 	view.Version = position.Seq
 	b.Policy.Store(view)
+	return nil
+}
+
+// loadDirectors reads the fact of each tenant that says who directs its centre.
+func (b *Ledger) loadDirectors(view *policy.Policy) error {
+	for code := range view.ByCode {
+		if view.TenantOf(code) != code {
+			continue
+		}
+		r, err := b.StoredRecord(policy.DirectorFact(code))
+		if err == nil {
+			err = view.Absorb(r, 0)
+		}
+		if err != nil && !errors.Is(err, errs.ErrNotFound) {
+			return err
+		}
+	}
 	return nil
 }
 

@@ -587,7 +587,7 @@ func (t *orderTurn) keep(id envelope.RecordID, before, after *domain.Record, s s
 	if before == nil {
 		t.Own.county.brought[id] = true
 	}
-	if !isPolicyKind(after.Definition.ID) {
+	if !isPolicyKind(after.Definition.ID) && !policy.NamesDirector(after) {
 		return nil
 	}
 	return t.viewPolicy().Absorb(after, t.Own.county.Place.Index.N)

@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"maps"
 	"runtime"
+	"slices"
 
 	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/node/domain"
@@ -459,7 +460,7 @@ func (t *Turn) Place(op *envelope.Operation, before *domain.Record) {
 
 // absorb folds policy records into this turn's own policy.
 func (t *Turn) absorb(r *domain.Record, seq uint64) error {
-	if !isPolicyKind(r.Definition.ID) {
+	if !isPolicyKind(r.Definition.ID) && !policy.NamesDirector(r) {
 		return nil
 	}
 	if t.Own.policy == nil {
@@ -468,11 +469,4 @@ func (t *Turn) absorb(r *domain.Record, seq uint64) error {
 	return t.Own.policy.Absorb(r, seq)
 }
 
-func isPolicyKind(kind string) bool {
-	for _, k := range records.PolicyKinds {
-		if k == kind {
-			return true
-		}
-	}
-	return false
-}
+func isPolicyKind(kind string) bool { return slices.Contains(records.PolicyKinds, kind) }

@@ -81,6 +81,7 @@ type Policy struct {
 	Accounts    map[envelope.RecordID]*Account
 	Usernames   map[string]envelope.RecordID
 	guests      map[string]envelope.RecordID // people of tenants for which the box stands in, as name@tenant
+	directors   map[string]string            // by tenant, see Directs
 	Definitions map[envelope.DefinitionRef]*domain.Definition
 	Current     map[string]envelope.DefinitionRef
 	adoptedBy   map[envelope.DefinitionRef]string
@@ -119,7 +120,7 @@ func NewPolicy(base *PolicyBase) *Policy {
 		Accounts: map[envelope.RecordID]*Account{}, Usernames: map[string]envelope.RecordID{}, guests: map[string]envelope.RecordID{},
 		Definitions: map[envelope.DefinitionRef]*domain.Definition{}, Current: map[string]envelope.DefinitionRef{},
 		jobs: map[string]string{}, held: map[envelope.RecordID]*domain.Record{}, adoptedBy: map[envelope.DefinitionRef]string{},
-		Years: map[int]clock.Year{}, yearsBy: map[int]string{}, Box: base,
+		Years: map[int]clock.Year{}, yearsBy: map[int]string{}, directors: map[string]string{}, Box: base,
 	}
 	p.joinYears()
 	return p
@@ -130,7 +131,7 @@ func (p *Policy) Clone() *Policy {
 	c.ByCode = maps.Clone(p.ByCode)
 	c.rivals = maps.Clone(p.rivals)
 	c.children = maps.Clone(p.children)
-	c.Accounts = maps.Clone(p.Accounts)
+	c.Accounts, c.directors = maps.Clone(p.Accounts), maps.Clone(p.directors)
 	c.Usernames, c.guests = maps.Clone(p.Usernames), maps.Clone(p.guests)
 	c.Definitions = maps.Clone(p.Definitions)
 	c.Current, c.adoptedBy = maps.Clone(p.Current), maps.Clone(p.adoptedBy)
@@ -267,6 +268,10 @@ func (p *Policy) holds(acc *Account, a envelope.Actor) bool {
 // Absorb folds a policy record's new state into p.
 func (p *Policy) Absorb(r *domain.Record, seq uint64) error {
 	p.Version = seq
+	if NamesDirector(r) {
+		p.absorbDirector(r)
+		return nil
+	}
 	if r.Refused {
 		p.leave(r)
 		return nil
