@@ -38,6 +38,8 @@ type Input struct {
 	Said string `json:"-"` // words of others, which follow the note: see view.quoteUnapplied
 	// Signer is the name that somebody without an account gave with an answer for a unit.
 	Signer string `json:"-"`
+	// Verified is set on a result that the same form goes on to verify.
+	Verified bool `json:"-"`
 	// Relay is set if the box writes down the words of a citizen or another system, so that they are screened.
 	Relay Relay `json:"-"`
 	// From is the record whose values a new one copies. Its codes pass even if this release does not know them.

@@ -122,6 +122,35 @@ func TestUnitsWordsWaitForTheDesk(t *testing.T) {
 	o.Verify()
 }
 
+func TestResultRecordedForAUnitWaitsForTheCheck(t *testing.T) {
+	o := open(t)
+	id := o.call(nil)
+	o.dispatch(id)
+	o.take("duty", id, "resolve", result("已疏通水沟", new("已疏通水沟")))
+	o.expect(id, false)
+	o.take("duty", id, "reopen", matter.Input{Inputs: fields{"reason": "not_true"}, Note: "水沟还堵着"})
+	o.expect(id, false)
+	o.take("duty", id, "resolve", result("已清淤", nil))
+	o.expect(id, false)
+	o.take("duty", id, "verify", matter.Input{})
+	o.expect(id, false, "已清淤")
+}
+
+func TestOnlyTheCheckedTextLeavesWhenTheFormAlsoCloses(t *testing.T) {
+	o := open(t)
+	for who, step := range map[string]string{"duty": "resolve", "station": "verify"} {
+		id, in := o.call(nil), result("弄好了，这人天天投诉", nil)
+		o.dispatch(id)
+		if step == "verify" {
+			o.take(who, id, "resolve", in)
+			in.Fields = nil
+		}
+		in.Answer, in.Inputs = new("已修好。"), fields{"then": "close"}
+		o.take("duty", id, step, in)
+		o.expect(id, false, "已修好。")
+	}
+}
+
 func TestGridMembersVerificationReleasesNothing(t *testing.T) {
 	o := open(t)
 	id := o.MustCreate("grid", "event", "report", fields{"title": "路灯不亮", "type": "01"}).ID

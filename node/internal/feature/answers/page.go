@@ -43,7 +43,10 @@ func (s *service) declare(v *view.Viewer, f lookup.Found, out *api.Record) error
 				out.Actions[at].NoteTitle = v.Say("群众也能看到", "The citizen reads it too")
 			}
 		case at >= 0:
-			out.Actions[at].Answer = m.answer(v, occasion, m.template(v, step, occasion))
+			answer := m.answer(v, occasion, m.template(v, step, occasion))
+			if out.Actions[at].Answer = answer; m.recordsForUnit(v.Policy, v.Caller, step) {
+				answer.Hint = v.Say("核实后才发出。", "It leaves once the result is verified. ") + answer.Hint
+			}
 		case slices.ContainsFunc(v.Caller.Grants, func(g domain.Grant) bool { return slices.Contains(step.Roles, g.Role) }):
 			out.PlannedAnswers[step.ID] = *m.answer(v, occasion, m.template(v, step, occasion))
 		}

@@ -55,7 +55,8 @@ func (s *service) record(p *policy.Policy, d *matter.Draft, r *domain.Record, in
 		}
 	}
 	mark.Shared = given && m.shares() && occasion != outward.Reply
-	mark.State, err = m.stateOf(*in.Answer, occasion, m.speaksForOffice(p, d.Caller))
+	leaves := m.speaksForOffice(p, d.Caller) && (in.Verified || !m.recordsForUnit(p, d.Caller, step))
+	mark.State, err = m.stateOf(*in.Answer, occasion, leaves)
 	if err == nil && occasion != outward.Reply { // A reply may well give a number to call.
 		*in.Answer, err = s.withoutPeople(m, *in.Answer, mark.Shared)
 	}

@@ -6,6 +6,7 @@ import (
 
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/core/lookup"
+	"github.com/fengqiao/fengqiao/node/internal/core/matter"
 	"github.com/fengqiao/fengqiao/node/internal/core/policy"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
 	"github.com/fengqiao/fengqiao/node/internal/core/released"
@@ -90,6 +91,11 @@ func (m *situation) speaksForOffice(p *policy.Policy, c policy.Caller) bool {
 	}
 	return m.def.ID == records.KindPetition &&
 		slices.ContainsFunc(c.Grants, func(g domain.Grant) bool { return g.Role == domain.RolePetitionOfficer })
+}
+
+// recordsForUnit reports whether the desk only writes down a unit's result, which then waits as the unit's own would.
+func (m *situation) recordsForUnit(p *policy.Policy, c policy.Caller, step *domain.Step) bool {
+	return !m.restricted && matter.OnBehalf(p, c, m.def, step, m.r)
 }
 
 // maySend reports whether somebody may take stepSend: to give an answer that is owed, or to correct the last one.

@@ -82,6 +82,7 @@ func (b *Duty) closeToo(ctx context.Context, q matter.Request) (plan matter.Plan
 	}
 	plan.Done, err = b.app.Commands.SubmitForm(ctx, q.Caller, matter.Form{Name: q.Step, Record: q.Record, Seen: q.Seen, Input: q.Input,
 		Plan: func(_ *domain.Definition, _ *domain.Record, in matter.Input) ([]matter.PlannedStep, error) {
+			in.Verified = true
 			return append([]matter.PlannedStep{{Step: q.Step, Input: withoutThen(in)}}, untilClosed[q.Step]...), nil
 		}})
 	return plan, err
