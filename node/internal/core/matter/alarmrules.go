@@ -131,6 +131,9 @@ func (b *Matters) followAlarm(ctx context.Context, c policy.Caller, id envelope.
 	if r == nil && !rule.WithoutMatter {
 		return nil
 	}
+	if r != nil && hushes(def, r, alarm.Int("level")) {
+		return b.EndAlarm(ctx, id, CauseGone, "")
+	}
 	a := OpenAlarm{Alarm: alarm, Matter: r, Def: def}
 	a.Now, _ = b.Ledger.Clock.Now()
 	cause, unread := rule.Cause(a)

@@ -141,9 +141,14 @@ func (b *Matters) lifeAtRisk(a Alarm) (bool, error) {
 	return danger.In(records.Text(words[domain.FieldTitle]), records.Text(words["content"])), err
 }
 
-// rings: an alarm is for the whole desk. Of a matter that accuses somebody here,
-// or may, only those hear whom it names: it comes in with them. An emergency always rings if it came
-// from outside or only inherits the accusation, and so does a matter that is held for the desk; the others hear its number.
+// hushes reports whether a matter has no alarm of a level. An alarm is for the whole desk, so an accusation, held or decided,
+// has none but those of a cry for help or an emergency. It comes into the inbox of those whom it names.
+func hushes(def *domain.Definition, r *domain.Record, level int64) bool {
+	return domain.Accuses(def, r) && level != 1 && !records.IsEmergency(r)
+}
+
+// rings reports whether an alarm is raised. An emergency that accuses somebody here, or may, rings only if it is held for the desk,
+// came from outside or only inherits the accusation.
 func (b *Matters) rings(a Alarm) (bool, error) {
 	r, err := b.Ledger.Record(a.Record)
 	if errors.Is(err, errs.ErrNotFound) {
@@ -153,6 +158,9 @@ func (b *Matters) rings(a Alarm) (bool, error) {
 		return false, err
 	}
 	def, known := b.Ledger.Policy.Load().Definition(r.Definition)
+	if known && hushes(def, r, a.Level) {
+		return false, nil
+	}
 	if !known || !domain.Accuses(def, r) || records.Held(def, r) ||
 		a.Level == 1 && (records.FromOutside(r) || !domain.Accuses(def, r.Bare())) {
 		return true, nil

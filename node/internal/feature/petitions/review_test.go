@@ -8,6 +8,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/api"
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/core/matter"
+	"github.com/fengqiao/fengqiao/node/internal/core/records"
 	"github.com/fengqiao/fengqiao/node/internal/testkit/fixture"
 )
 
@@ -89,5 +90,28 @@ func TestCrowdRaisesTheAlarmWhoeverIsNamed(t *testing.T) {
 		if n := o.RaisedAlarms("group_petition"); n != 2 {
 			t.Errorf("%d alarms, want 2", n)
 		}
+	})
+}
+
+func TestAnAccusationHasNoAlarmButAnEmergencys(t *testing.T) {
+	atEveryLevel(t, func(t *testing.T, o office) {
+		expect := func(when string, crowds, emergencies int) {
+			t.Helper()
+			if c, e := o.RaisedAlarms("group_petition"), o.RaisedAlarms("emergency"); c != crowds || e != emergencies {
+				t.Fatalf("%s: %d alarms of a crowd and %d of an emergency, want %d and %d", when, c, e, crowds, emergencies)
+			}
+		}
+		held := o.receive("officer", values{"people_count": 7, "content": "镇长收受承包商回扣八万元，要求纪委查处"})
+		if def, _ := o.Ledger.Policy.Load().Definition(held.Definition); !records.Held(def, held) {
+			t.Fatal("the accusation is not held")
+		}
+		expect("held", 0, 0)
+		crowd, urgent := o.receive("officer", values{"people_count": 6}), o.receive("officer", values{"urgency": "emergency"})
+		expect("ordinary", 1, 1)
+		for _, r := range []*domain.Record{crowd, urgent} {
+			o.Take("officer", r, "amend", matter.Input{Fields: values{"class": "accusation", "accused": []string{o.UserID("leader")}},
+				Inputs: values{"reason": "supplement"}})
+		}
+		expect("reclassified", 0, 1)
 	})
 }
