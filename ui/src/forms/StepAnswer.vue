@@ -1,10 +1,10 @@
 <script setup lang="ts">
-// The text of a step that outsiders or a unit read, for the console and the phone.
+// The text of a step that outsiders read, for the console and the phone.
 import type { Action } from '../shared/types'
 import StepPhrases from './StepPhrases.vue'
 
-const { id = 'step-answer', rows = 3, error = '' } =
-  defineProps<{ declared: NonNullable<Action['answer']>; error?: string; id?: string; rows?: number }>()
+const { error = '' } = defineProps<{ declared: NonNullable<Action['answer']>; error?: string }>()
+const id = 'step-answer'
 const text = defineModel<string>()
 </script>
 
@@ -12,7 +12,7 @@ const text = defineModel<string>()
   <div class="outward" :class="{ 'is-error': error }">
     <label :for="id">{{ declared.title }}<b v-if="declared.required" class="red"> *</b></label>
     <textarea
-      :id="id" v-model="text" :rows="rows" lang="zh-CN" maxlength="8000" :required="declared.required" :aria-invalid="!!error"
+      :id="id" v-model="text" rows="3" lang="zh-CN" maxlength="8000" :required="declared.required" :aria-invalid="!!error"
       :aria-describedby="`${id}-hint`"
     />
     <p :id="`${id}-hint`" class="small" :class="error ? 'red' : 'soft'">{{ error || declared.hint }}</p>

@@ -16,6 +16,7 @@ import StepNotes from './StepNotes.vue'
 import StepPhrases from './StepPhrases.vue'
 import { slots } from './stepslots'
 import { useAcceptKey, useSubmitKey } from './submitkey'
+import WordingBox from './wording/WordingBox.vue'
 import { t } from './words'
 
 // With `alike` the step is for so many matters: what was said is handed over.
@@ -24,10 +25,11 @@ const emit = defineEmits<{ done: [after: RecordView, title?: string]; instead: [
 const step = useStep(props.record, props.action, props.given)
 const { inputs, note, errors, changes, busy } = step
 const { declared, text: answer } = step.answer
-const { declared: forUnit, text: wording } = step.wording
+const { offer } = step.wording
 const layout = useStepLayout(step, props.record, props.action, props.given)
 const { main, folded, unfolded, propsOf, textOf, answerLast, noteTitle, reviewed, title, final } = layout
 const about = props.alike ? t('bulk.count', { n: props.alike }) : [props.record.number, props.record.title].filter(Boolean).join(' ')
+defineExpose({ inputs })
 const body = ref<HTMLElement>()
 const late = ref(false) // it was not just now
 watch(() => props.record, step.moved)
@@ -71,7 +73,7 @@ async function send(close = false) {
     return
   }
   if (closing) inputs.value.then = close ? closing.value : undefined
-  const r = (await attachPhotos()) && (await step.send())
+  const r = (await attachPhotos()) && (await step.send(() => send(close)))
   if (r) emit('done', r, closing && close ? closing.title : undefined)
 }
 useSubmitKey(send)
@@ -86,7 +88,7 @@ if (!props.alike) void step.narrow()
         :about="about" :record="alike ? undefined : record" :action="action" :accusing="step.accusing" :danger="step.danger"
         :reviewed="alike ? [] : reviewed"
       />
-      <StepAnswer v-if="forUnit && !alike" id="step-wording" v-model="wording" :declared="forUnit" :rows="4" :error="errors.wording" />
+      <WordingBox v-if="offer" :wording="step.wording" :hint="offer.hint" :error="errors.wording" />
       <FeatureSlot v-if="dispatches" at="units" :slots="slots" :context="context" />
       <div ref="body" class="fields" :data-kind="record.kind">
         <AskList v-if="step.documents && !step.documents.hidden" :ask="step.documents" :step="step" />
@@ -110,6 +112,7 @@ if (!props.alike) void step.narrow()
         </FormField>
         <StepAnswer v-if="declared && answerLast" v-model="answer" :declared="declared" :error="errors.answer" />
       </div>
+      <slot />
       <details v-if="folded.length" class="rest" :open="unfolded" @toggle="unfolded = ($event.target as HTMLDetailsElement).open">
         <summary>
           {{ t('rest') }} <span class="soft small">{{ folded.map((item) => say(item.field.title)).join(t('mark.and')) }}</span>

@@ -7,15 +7,16 @@ export function useSubmitKey(submit: () => unknown, keep?: () => unknown) {
   onKeys((e) => (!e.ctrlKey || e.altKey ? undefined : e.key === 'Enter' ? submit : e.key.toLowerCase() === 's' ? keep : undefined))
 }
 
-/** useAcceptKey: Alt+R takes what a form proposes, also while one types. */
-export function useAcceptKey(accept: () => unknown) {
-  onKeys((e) => (e.altKey && !e.ctrlKey && e.code === 'KeyR' ? accept : undefined))
+/** Alt with a letter acts also while one types. */
+export function useAltKey(code: string, act: () => unknown) {
+  onKeys((e) => (e.altKey && !e.ctrlKey && e.code === code ? act : undefined))
 }
 
+/** Alt+R takes what a form proposes. */
+export const useAcceptKey = (accept: () => unknown) => useAltKey('KeyR', accept)
+
 /** Alt+C copies the message for a unit. */
-export function useCopyKey(copy: () => unknown) {
-  onKeys((e) => (e.altKey && !e.ctrlKey && e.code === 'KeyC' ? copy : undefined))
-}
+export const useCopyKey = (copy: () => unknown) => useAltKey('KeyC', copy)
 
 /** Alt with one of three digits chooses one of three proposals: units from Alt+1 on, and types from Alt+4. */
 export function useNumberKeys(choose: (index: number) => unknown, first = 1) {

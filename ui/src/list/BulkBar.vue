@@ -1,18 +1,19 @@
 <script setup lang="ts">
 // What can be done with the selected matters together, and afterwards what
 // was done, what was refused and why, and the way back.
-import { computed, ref, watch } from 'vue'
+import { computed, ref, shallowRef, watch } from 'vue'
 import MenuButton from '../kit/MenuButton.vue'
-import { t } from '../shared/i18n'
 import { serverNow } from '../shared/live'
 import { lazy } from '../shared/pending'
 import { useTask } from '../shared/resource'
 import type { StepBody } from '../shared/step'
 import type { Action, RecordView } from '../shared/types'
-import { alike, loadAll, mostTogether, sharedSteps, takeAll, undoAll, type Outcome } from './bulk'
+import { alike, loadAll, mostTogether, sharedSteps, takeAll, undoAll, wordingsOf, type Outcome, type Worded } from './bulk'
+import { t } from './words'
 
 // The dialog brings every kind of field with it; pages with lists open without.
 const StepDialog = lazy(() => import('../forms/StepDialog.vue'))
+const BulkWordings = lazy(() => import('./BulkWordings.vue'))
 const MergeMany = lazy(() => import('./MergeMany.vue'))
 /** With `up` the bar stands at the foot of its page, and its menu opens upwards. */
 defineProps<{ up?: boolean }>()
@@ -30,8 +31,12 @@ const tooMany = computed(() => selected.value.length > mostTogether)
 const steps = computed(() => sharedSteps(records.value))
 const done = computed(() => outcomes.value.filter((o) => o.after && !o.why))
 const refused = computed(() => outcomes.value.filter((o) => o.why))
+const bare = computed(() => done.value.filter((o) => o.bare))
 const undoSeconds = computed(() => Math.ceil((Math.min(...done.value.map((o) => o.after?.undo?.until ?? 0)) - serverNow.value) / 1000))
-const blank = (r: RecordView): RecordView => ({ ...r, fields: {}, documents: [] }) // what one of them says is not said for all
+/** What one of them says is not said for all. */
+const blank = (r: RecordView): RecordView => ({ ...r, fields: {}, documents: [], wording: undefined })
+const dialog = ref<{ inputs: StepBody['inputs'] }>()
+const wordings = shallowRef<Worded[]>([])
 const model = computed(() => records.value.find((r) => r.actions.some((a) => a === action.value)))
 
 let turn = 0
@@ -70,23 +75,24 @@ function merge(main: RecordView, reason: string) {
   })
 }
 
+/** Whether the chosen step is for this matter too. */
+const takes = (r: RecordView) => r.kind === model.value!.kind || r.actions.some((a) => alike(r, a) === alike(model.value!, action.value!))
 /** Urging asks for nothing but the words that the bar offers a line for, so it needs no dialog. */
 function begin(step: Action) {
   action.value = step
+  wordings.value = wordingsOf(records.value.filter(takes), step.step, () => dialog.value?.inputs ?? {})
   if (step.effect !== 'urge') return
   take({ fields: {}, inputs: {}, note: demand.value })
   demand.value = ''
 }
 function take(body: StepBody) {
   const step = action.value!
-  const of = model.value!
-  const takes = (r: RecordView) => r.kind === of.kind || r.actions.some((a) => alike(r, a) === alike(of, step))
   const all = records.value.filter(takes)
   const others = records.value.filter((r) => !takes(r)).map((record) => ({ record, why: t('bulk.otherKind') }))
   action.value = null
   title.value = step.title
   void run(async () => {
-    outcomes.value = [...await takeAll(all, step.step, body), ...others]
+    outcomes.value = [...await takeAll(all, step.step, body, wordings.value), ...others]
     records.value = []
     selected.value = []
     emit('done')
@@ -133,6 +139,14 @@ const undo = () => run(async () => {
         <span class="grow" />
         <button type="button" class="btn small link" @click="outcomes = []">{{ t('bulk.close') }}</button>
       </p>
+      <template v-if="bare.length">
+        <p class="amber">▲ {{ t('wentBare', { n: bare.length }) }}</p>
+        <ul>
+          <li v-for="{ record } in bare" :key="record.id">
+            <RouterLink :to="`/r/${record.id}`">{{ record.title || record.heading }}</RouterLink>
+          </li>
+        </ul>
+      </template>
       <template v-if="refused.length">
         <p class="red">● {{ t('bulk.refused', { n: refused.length }) }}</p>
         <ul>
@@ -145,13 +159,11 @@ const undo = () => run(async () => {
     <p v-if="problem" class="error" role="alert">{{ problem }}</p>
     <MergeMany v-if="merging && mergeable.length > 1" :records="mergeable" @merge="merge" @close="merging = false" />
     <StepDialog
-      v-if="action && model"
-      :record="blank(model)"
-      :action="action"
-      :alike="records.length"
-      @said="take"
-      @close="action = null"
-    />
+      v-if="action && model" ref="dialog" :record="blank(model)" :action="action" :alike="records.length"
+      @said="take" @close="action = null"
+    >
+      <BulkWordings v-if="wordings.length" :all="wordings" />
+    </StepDialog>
   </section>
 </template>
 

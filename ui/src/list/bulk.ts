@@ -1,10 +1,11 @@
 // The same step on several matters: each is a request of its own, so that
 // one that is refused holds nothing up, and says why.
+import { computed, ref, type Ref } from 'vue'
 import { api, newKey, sentence } from '../shared/api'
 import { fitted } from '../shared/asks'
-import { lacksWording } from '../shared/outward'
 import type { StepBody } from '../shared/step'
 import type { Action, RecordView } from '../shared/types'
+import { lacksWording, offerFor, receiversOf, useWording, type Wording } from '../shared/wording'
 import { t } from './words'
 
 // What is said alike to many. Papers, handovers and merges are for each alone.
@@ -42,28 +43,53 @@ async function inTurn<T, R>(items: T[], f: (item: T) => Promise<R>): Promise<R[]
 }
 export const loadAll = (ids: string[]) => inTurn(ids, (id) => api.get('/records/{id}', { path: { id } }) as Promise<RecordView>)
 
+/** The wording of one matter in the form of a step for several. */
+export interface Worded {
+  record: RecordView
+  wording: Wording
+  seen: Readonly<Ref<boolean>>
+  see: () => void
+}
+/** wordingsOf gives the wordings that would go with a step. `inputs` are those of its form. */
+export const wordingsOf = (records: RecordView[], step: string, inputs: () => StepBody['inputs']): Worded[] =>
+  records.filter((record) => offerFor(record, step) && record.actions.some((a) => a.step === step && a.allowed)).map((record) => {
+    const seen = ref(!lacksWording(record, step))
+    const wording = useWording(computed(() => record.wording), () => receiversOf(inputs()))
+    return { record, wording, seen, see: () => { seen.value = true } }
+  })
+/** A wording goes only if it was seen, and edited or confirmed where it needs that. */
+export const goes = ({ wording, seen }: Worded) => seen.value && !wording.doubtful.value && !!wording.text.value.trim()
+export function saidOf(worded: Worded | undefined, inputs: StepBody['inputs']) {
+  if (!worded) return {}
+  const { offer, text, givesContact } = worded.wording
+  const isNew = offer.value!.missing || text.value !== offer.value!.text
+  return { wording: goes(worded) && isNew ? text.value : undefined, contact: givesContact(receiversOf(inputs)) }
+}
+
 export interface Outcome {
   record: RecordView
   after?: RecordView
   /** why it was refused, in words. */
   why?: string
+  /** It went without a new wording, although it lacks one. */
+  bare?: boolean
 }
-export const takeAll = (records: RecordView[], step: string, body: StepBody) =>
+export const takeAll = (records: RecordView[], step: string, body: StepBody, wordings: Worded[] = []) =>
   inTurn(records, async (record): Promise<Outcome> => {
     const action = record.actions.find((a) => a.step === step)
     const unseen = action?.effect === 'move' && action.answer && (action.answer.alone || body.answer === undefined)
     if (unseen) return { record, why: t('answerAlone') }
-    if (lacksWording(record, step)) return { record, why: t('wordingAlone') }
+    const said = saidOf(wordings.find((one) => one.record.id === record.id), body.inputs)
     try {
       const after = await api.post('/records/{id}/steps/{step}', {
         path: { id: record.id, step },
         body: {
           fields: body.fields, note: body.note, answer: action?.answer && body.answer, inputs: fitted(action, body.inputs),
-          seen: record.version,
+          seen: record.version, ...said,
         },
         key: newKey(),
       })
-      return { record, after: after as RecordView }
+      return { record, after: after as RecordView, bare: lacksWording(record, step) && !said.wording }
     } catch (e) {
       return { record, why: sentence(e) }
     }

@@ -3,7 +3,15 @@ import { dictionary } from '../shared/i18n'
 export type Key = Parameters<typeof t>[0]
 export const t = dictionary({
   answerAlone: { zh: '这一件的答复要单独核对，请打开办理', en: 'Its answer has to be read by itself. Open the matter.' },
-  wordingAlone: { zh: '这一件要先转述给承办单位，请打开办理', en: 'It has to be worded for the unit. Open the matter.' },
+  wordings: { zh: '给承办单位看的内容', en: 'What the unit reads' },
+  willGoBare: {
+    zh: '{n} 件还没有看到或没有确认，承办单位只会看到小类和村',
+    en: 'Not yet seen or confirmed: {n}. Of these the unit will read only topic and village',
+  },
+  wentBare: {
+    zh: '{n} 件没有带上内容，承办单位只看到小类和村，请打开转述',
+    en: 'Sent with only topic and village: {n}. Open each to word it for the unit',
+  },
   'column.number': { zh: '编号', en: 'Number' },
   'column.title': { zh: '事项', en: 'Matter' },
   'column.kind': { zh: '种类', en: 'Kind' },

@@ -4,6 +4,7 @@ import { announceIntake } from '../forms/intakenotice'
 import IntakeNotes from '../forms/IntakeNotes.vue'
 import CryButton from '../forms/screening/CryButton.vue'
 import UndispatchedNote from '../forms/undispatched/UndispatchedNote.vue'
+import CallWording from '../forms/wording/CallWording.vue'
 import { t } from '../forms/words'
 import FeatureSlot from '../kit/FeatureSlot.vue'
 import { collect } from '../kit/slots'
@@ -104,7 +105,10 @@ onMounted(async () => {
     />
     <InformNote :kind="kind" />
     <label class="row all"><input v-model="showAll" type="checkbox"> {{ t('form.all') }}</label>
-    <FeatureSlot v-if="dispatches && !refused" at="units" :slots="slots" :context="context" />
+    <template v-if="dispatches && !refused">
+      <CallWording :intake="intake" :rows="3" />
+      <FeatureSlot at="units" :slots="slots" :context="context" />
+    </template>
     <button type="submit" class="btn main save" :disabled="busy">{{ dispatches ? say(step?.title) : t('form.send') }}</button>
     <CryButton v-if="heldUp" :disabled="busy" @click="sendCry" />
     <IntakeNotes :intake="intake" :href="href" />

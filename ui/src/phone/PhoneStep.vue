@@ -1,6 +1,6 @@
 <script setup lang="ts">
 // The form of a step, with the phone's own controls.
-import { computed, ref, shallowRef } from 'vue'
+import { computed, ref, shallowRef, watch } from 'vue'
 import WordsFirst from '../forms/screening/WordsFirst.vue'
 import StepAnswer from '../forms/StepAnswer.vue'
 import StepIntro from '../forms/StepIntro.vue'
@@ -8,6 +8,7 @@ import { useStepLayout } from '../forms/steplayout'
 import StepNotes from '../forms/StepNotes.vue'
 import StepPhrases from '../forms/StepPhrases.vue'
 import { slots } from '../forms/stepslots'
+import WordingBox from '../forms/wording/WordingBox.vue'
 import FeatureSlot from '../kit/FeatureSlot.vue'
 import ModalDialog from '../kit/ModalDialog.vue'
 import { after } from '../shared/photos'
@@ -32,12 +33,13 @@ const opened = props.record
 const step = useStep(opened, props.action, props.given, (parcel) => deliver(parcel, files.value))
 const { inputs, note, errors, changes, busy } = step
 const { declared, text: answer } = step.answer
-const { declared: forUnit, text: wording } = step.wording
+const { offer } = step.wording
+watch(() => props.record, step.wording.follow)
 const layout = useStepLayout(step, opened, props.action, props.given)
 const { main, folded, unfolded, restTitle, propsOf, textOf, answerLast, noteTitle, reviewed, title, final } = layout
 const late = ref(false) // it was not just now
 async function send() {
-  const r = (await picker.value?.ready()) !== false && (await step.send())
+  const r = (await picker.value?.ready()) !== false && (await step.send(send))
   if (r) emit('done', r, r === opened)
 }
 /** What was typed into a form that was refused. It may be a cry for help. */
@@ -64,7 +66,7 @@ void step.narrow()
         :about="record.title || record.heading" :record="record" :action="action" :accusing="step.accusing" :danger="step.danger"
         :reviewed="reviewed"
       />
-      <StepAnswer v-if="forUnit" id="step-wording" v-model="wording" :declared="forUnit" :rows="4" :error="errors.wording" />
+      <WordingBox v-if="offer" :wording="step.wording" :rows="4" :hint="offer.hint" :error="errors.wording" />
       <FeatureSlot v-if="dispatches" at="units" :slots="slots" :context="context" />
       <PhoneAskList v-if="step.documents && !step.documents.hidden" :ask="step.documents" :step="step" />
       <PhoneField v-for="item in main" :key="item.path" v-bind="propsOf(item)">

@@ -67,7 +67,7 @@ export async function readProblem(response: Response): Promise<ApiError> {
 const ended = (p: Problem) => ['session_expired', 'session_locked', 'csrf'].includes(p.code)
 
 /** savesNothing matches the questions that are posted because their words must stay out of URLs, and the signs of life. */
-const savesNothing = /\/(search|similar|screening|figures|preview|username|presence|beat|reveal|lists\/(counts|matters|rows))$/
+const savesNothing = /\/(search|similar|screening|wording|figures|preview|username|presence|beat|reveal|lists\/(counts|matters|rows))$/
 
 const busyRetries = 3 // How often a request is repeated when the box says that it is catching up.
 

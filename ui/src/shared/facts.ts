@@ -65,6 +65,8 @@ function factOf(kind: Kind, path: string, v: Value): Fact {
   }
 }
 export const isCaller = (f: Fact) => f.path.startsWith('reporter_')
+/** This person can neither read the value nor ask for it. */
+export const isClosed = (f: Fact) => f.hidden && !f.revealable
 export const isPerson = (group: Facts['groups'][number]) => group.items.some((item) => item.facts.some((f) => f.mask === 'name'))
 
 /** ofEntry tells the id of an entry from a field of its own. */

@@ -13,11 +13,12 @@ import { notYet, ofEach, restricts, wanted } from './gates'
 import { say, t } from './i18n'
 import { now } from './live'
 import { showMistake } from './mistakes'
-import { answerOf, useAnswer, useWording } from './outward'
+import { answerOf, useAnswer } from './outward'
 import { Delay } from './pending'
 import { useProtection } from './protect'
 import { useReference } from './stores/reference'
 import type { Action, Ask, DocumentType, Field, Kind, RecordView, TimelineEntry } from './types'
+import { useStepWording } from './wording'
 
 export type Values = Record<string, unknown>
 /** StepBody is what a person said for a step. */
@@ -27,6 +28,7 @@ export interface StepBody {
   note: string
   answer?: string
   wording?: string
+  contact?: boolean
   keep_dispatch?: boolean
 }
 export interface Asked {
@@ -72,7 +74,7 @@ export function useStep(record: RecordView, action: Action, given: Given = {}, d
   const inputs = ref<Values>({})
   const note = ref('')
   const answer = useAnswer(answerOf(record, action, given.first), (key) => (key === 'note' ? note.value : whole()[key]))
-  const wording = useWording(record, action)
+  const wording = useStepWording(record, action, () => inputs.value)
   const errors = ref<Record<string, string>>({})
   const problem = ref('')
   const changes = ref<TimelineEntry[]>([])
@@ -240,7 +242,7 @@ export function useStep(record: RecordView, action: Action, given: Given = {}, d
     inputs.value = { ...inputs.value, ...all.inputs }
     note.value = all.note
     if (answer.declared) answer.edited.value = all.answer
-    if (wording.declared) wording.edited.value = all.wording
+    if (wording.offer.value) wording.edited.value = all.wording
   }
   function discard() {
     if (!kept) return forget()
@@ -291,24 +293,24 @@ export function useStep(record: RecordView, action: Action, given: Given = {}, d
     if (unanswered(kind, whole()) && asked.value.some((a) => a.path === accusedField)) out[accusedField] = t('accuse.ask')
     if (action.note === 'required' && !note.value.trim()) out.note = t('form.required', { what: action.note_title ?? t('step.note') })
     if (answer.declared?.required && !answer.text.value?.trim()) out.answer = t('form.required', { what: t('record.answer') })
-    if (wording.declared && !wording.text.value?.trim()) out.wording = t('form.required', { what: wording.declared.title })
+    if (wording.isEmpty()) out.wording = t('form.required', { what: t('record.wording') })
     return out
   }
 
-  /** said gives what was filled in, or null where something is missing. */
-  function said(): StepBody | null {
+  /** said gives what was filled in, or null where something is missing. A wording that lacks a yes calls `resume` when it gets one. */
+  function said(resume?: () => unknown): StepBody | null {
     problem.value = ''
     errors.value = lacking()
     if (Object.keys(errors.value).length) void showMistake()
     const body = {
       fields: changed(), inputs: filled(inputs.value), note: note.value, answer: answer.text.value,
-      wording: wording.said(), keep_dispatch: (restricting.value && keepDispatch.value) || undefined,
+      ...wording.said(), keep_dispatch: (restricting.value && keepDispatch.value) || undefined,
     }
-    return Object.keys(errors.value).length ? null : body
+    return Object.keys(errors.value).length || wording.holds({ resume }) ? null : body
   }
   /** send gives the new record, the old one while the step waits for a signal, or null where something is in the way. */
-  async function send(): Promise<RecordView | null> {
-    const body = busy.value ? null : said()
+  async function send(resume?: () => unknown): Promise<RecordView | null> {
+    const body = busy.value ? null : said(resume)
     if (!body) return null
     busy.value = true
     try {
@@ -350,6 +352,7 @@ export function useStep(record: RecordView, action: Action, given: Given = {}, d
   /** moved shows what others do while this form is open. Who sends before they
    *  can have read it is refused, and asked. */
   function moved(now: RecordView) {
+    wording.follow(now)
     if (busy.value || now.version === seen) return
     const known = new Set(record.timeline.map((e) => e.op))
     changes.value = now.timeline.filter((e) => !known.has(e.op))

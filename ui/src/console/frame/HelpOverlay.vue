@@ -18,6 +18,8 @@ const keys: [string, Key][] = [
   ['Alt+1…3', 'help.units'],
   ['Alt+4…6', 'help.types'],
   ['Alt+R', 'help.accept'],
+  ['Alt+Y', 'help.agree'],
+  ['Alt+L', 'help.contact'],
   ['Alt+C', 'help.copy'],
   ['Enter', 'help.pick'],
   ['Esc', 'help.close'],

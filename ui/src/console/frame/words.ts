@@ -83,6 +83,8 @@ export const t = dictionary({
   'help.units': { zh: '登记或交办时选第一至第三个推荐单位', en: 'While registering or dispatching: take one of the proposed units' },
   'help.types': { zh: '登记时选第一至第三个推荐类别', en: 'While registering: take one of the proposed types' },
   'help.copy': { zh: '交办后复制发给承办单位的消息', en: 'After a dispatch: copy the message for the unit' },
+  'help.agree': { zh: '确认给承办单位看的内容', en: 'Confirm what the unit reads' },
+  'help.contact': { zh: '来电人同意承办单位联系', en: 'The caller agrees to be contacted' },
   'help.accept': { zh: '登记时接受限制知悉的建议', en: 'While registering: take the proposal to restrict' },
   'help.select': { zh: '选中列表中的当前项', en: 'Select the item in a list' },
   'help.letters': { zh: '启用单键快捷键，点按键可更换', en: 'Single-key shortcuts; press one to change it' },

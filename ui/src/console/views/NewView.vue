@@ -8,6 +8,7 @@ import IntakeNotes from '../../forms/IntakeNotes.vue'
 import KindTabs from '../../forms/KindTabs.vue'
 import { useAcceptKey, useSubmitKey } from '../../forms/submitkey'
 import UndispatchedNote from '../../forms/undispatched/UndispatchedNote.vue'
+import CallWording from '../../forms/wording/CallWording.vue'
 import { t } from '../../forms/words'
 import ChoiceSelect from '../../kit/ChoiceSelect.vue'
 import EmptyState from '../../kit/EmptyState.vue'
@@ -50,7 +51,7 @@ const intake = useIntake(kindID, begin, async (r, how, added) => {
   announceIntake(r, how, added)
   void router.push(`/r/${r.id}`)
 })
-const { kinds, kind, step, values, errors, busy, accusing, layout, drafts, suggestions, saving } = intake
+const { kinds, kind, step, values, errors, busy, accusing, layout, drafts, suggestions, saving, unit: other } = intake
 const { placed, shown, showAll } = layout
 const { dispatches, undispatched } = saving
 const href = (id: string) => `/app/r/${id}`
@@ -61,8 +62,6 @@ const context = computed(() => ({
   noUnits: t(accusing.value ? 'accusedUnits' : suggestions.seemsToAccuse.value ? 'seemsAccusation' : whyNoUnits(values.value.title)),
 }))
 
-/** A unit that was chosen from the whole list. */
-const other = ref<string>()
 const to = computed(() => (dispatches.value && !accusing.value && other.value) || undefined)
 const units = computed(() => ownFirst(reference.orgChoices(), reference.organisations, useSession().session?.box.organisation, 'to'))
 const saveText = computed(() => (to.value ? t('registerTo', { unit: reference.orgName(to.value) }) : say(step.value?.title)))
@@ -86,10 +85,7 @@ watch(errors, (now) => { if (Object.keys(now).length) drawn.value = Infinity }) 
 /** The subject takes two columns, and so does an event's description, which has the scale beside it. */
 const double = (f: Field) => f.key === 'title' || (f.key === 'content' && kindID.value === 'event')
 const focusFirst = () => nextTick(() => document.querySelector<HTMLElement>('#intake .fields input')?.focus())
-watch([kindID, undispatched], () => {
-  other.value = undefined
-  void focusFirst()
-})
+watch([kindID, undispatched], focusFirst)
 onMounted(async () => {
   void focusFirst()
   if (!from.value) return
@@ -122,6 +118,7 @@ onMounted(async () => {
           </form>
         </div>
         <footer class="pile">
+          <CallWording v-if="dispatches" :intake="intake" :rows="2" />
           <FeatureSlot v-if="dispatches" at="units" :slots="slots" :context="context" />
           <div class="buttons">
             <ChoiceSelect

@@ -28,7 +28,8 @@ export const ownField = (key: string, type: Field['type'], title: string, more: 
 export function useCaseForm(record: RecordView, action: Action, { route, fields, values, tells, shape = (body) => body }: Options) {
   const asked = fields.map((key) => ({ key, required: false }))
   const plain = { ...action, effect: 'move', document: undefined, answer: undefined, asks: [], fields: asked }
-  const step: ReturnType<typeof useStep> = useStep(record, plain, { values }, ({ body, key }) => {
+  const unworded = { ...record, wording: undefined } // These forms show no wording, so they send none.
+  const step: ReturnType<typeof useStep> = useStep(unworded, plain, { values }, ({ body, key }) => {
     const { seen, ...said } = body as unknown as StepBody & { seen: string }
     const shaped = shape({ ...said, inputs: only(said.inputs, (name) => name !== 'answer') })
     const sent = { body: { seen, ...shaped, answer: answer.value }, key }

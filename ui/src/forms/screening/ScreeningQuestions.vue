@@ -46,8 +46,8 @@ function forget() {
 /** typed also runs when the focus first enters a form, which may open with proposed words. */
 function typed({ target, type }: Event) {
   if (!(target instanceof HTMLElement) || !target.matches(fields) || session.onlyAdmin || session.signInNeeded) return
-  const within = target.closest<HTMLElement>('dialog') ?? target.closest<HTMLElement>('form, [data-form]')
-    ?? (target.matches('textarea') ? target.closest('section') : null)
+  const within = target.closest<HTMLElement>('dialog') ?? target.closest<HTMLElement>('[data-new]')
+    ?? target.closest<HTMLElement>('form, [data-form]') ?? (target.matches('textarea') ? target.closest('section') : null)
   if (!within || target.closest('[role=search]') || (type === 'focusin' && within === form.value)) return
   if (within !== form.value) forget()
   form.value = within

@@ -7,11 +7,11 @@ export const t = dictionary({
   'no.danger': { zh: '没有人遇险', en: 'Nobody is in danger' },
   'denied.danger': { zh: '您已确认没有人遇险，提交时记录在案。', en: 'You said that nobody is in danger. That is recorded when you send this.' },
   'ask.accusation': {
-    zh: '这是举报吗？不回答就提交，这段话不留在这里给别人看，先交值班室保密。',
-    en: 'Is this an accusation? Unless you say no, this paragraph is kept from other readers, and held for the desk.',
+    zh: '这是举报吗？不回答就提交，这一件先保密，交值班室确认。',
+    en: 'Is this an accusation? Unless you say no, the report is held for the desk.',
   },
   'accused.accusation': {
-    zh: '这段话像是举报，并且提到了您或您的单位，提交后先保密，交值班室确认。',
+    zh: '这一件像是举报，并且提到了您或您的单位，提交后先保密，交值班室确认。',
     en: 'This reads as an accusation that mentions you or your office. It is held for the desk.',
   },
   'no.accusation': { zh: '不是举报', en: 'It is no accusation' },

@@ -7,12 +7,14 @@ import type { Deliver } from '../deliver'
 import { onlineUrgency } from '../field'
 import { say } from '../i18n'
 import { showMistake } from '../mistakes'
+import { useReference } from '../stores/reference'
 import type { RecordView, Registered } from '../types'
 import type { Drafts } from './drafts'
 import { withoutEmpty, type Form, type Values } from './form'
 import { dispatchStep } from './kinds'
 import type { Layout } from './layout'
 import type { SuggestionControl, Suggestions } from './suggestions'
+import type { CallWording } from './wording'
 
 /** Carried is how a phone sends a matter, and what follows where that waits for a signal. */
 export interface Carried {
@@ -21,10 +23,15 @@ export interface Carried {
 }
 /** How the form ended: with a new matter, a new matter that a unit has, or a call that was to be merged into a matter that stands. */
 export type Ending = 'registered' | 'dispatched' | 'joined'
-/** A matter that is saved, but whose dispatch was refused or got no answer. */
-export interface Undispatched {
-  matter: Registered
+/** A dispatch as it stood in the form when its key was pressed. */
+interface Dispatch {
   to: string
+  wording?: string
+  contact?: boolean
+}
+/** A matter that is saved, but whose dispatch was refused or got no answer. */
+export interface Undispatched extends Dispatch {
+  matter: Registered
   why: string
   refused: boolean
 }
@@ -39,7 +46,7 @@ export interface Saving {
   /** The form can send the matter to a unit. */
   dispatches: Readonly<Ref<boolean>>
   undispatched: Readonly<Ref<Undispatched | undefined>>
-  /** Registers the matter, and with `to` dispatches it to that unit. */
+  /** Registers the matter, and with `to` dispatches it to that unit. A wording that lacks a yes holds both back. */
   save: (to?: string) => Promise<void>
   dispatchAgain: () => Promise<void>
   /** Registers the call and merges it into an existing matter, which supplies the codes that the form lacks. */
@@ -57,6 +64,7 @@ interface Options {
   layout: Pick<Layout, 'missing'>
   drafts: Pick<Drafts, 'id' | 'forget'>
   suggestions: Pick<Suggestions & SuggestionControl, 'danger' | 'cancel' | 'needsDangerCheck' | 'checkDanger'>
+  wording: Pick<CallWording, 'look' | 'holds' | 'held' | 'said'>
   saved: Saved
   carried?: Carried
 }
@@ -68,7 +76,7 @@ interface Body {
 
 const otherType = '99'
 
-export function useSaving(form: Form, { layout, drafts, suggestions, saved, carried }: Options): Saving & SavingControl {
+export function useSaving(form: Form, { layout, drafts, suggestions, wording, saved, carried }: Options): Saving & SavingControl {
   const { kindID, kind, step, values, errors, busy } = form
   const problem = ref('')
   const standing = ref<Registered>()
@@ -96,34 +104,37 @@ export function useSaving(form: Form, { layout, drafts, suggestions, saved, carr
   }
 
   /** Repeating a dispatch under the same key dispatches nothing twice. */
-  async function dispatch(matter: Registered, to: string) {
-    const request = { path: { id: matter.id, step: 'dispatch' }, body: { seen: matter.version, inputs: { to } } }
+  async function dispatch(matter: Registered, { to, wording, contact }: Dispatch) {
+    const request = { path: { id: matter.id, step: 'dispatch' }, body: { seen: matter.version, inputs: { to }, wording, contact } }
     try {
       saved(await api.post('/records/{id}/steps/{step}', { ...request, key: `${drafts.id()}-dispatch` }) as RecordView, 'dispatched')
     } catch (e) {
-      undispatched.value = { matter, to, why: sentence(e), refused: answered(e) }
+      undispatched.value = { matter, to, wording, contact, why: sentence(e), refused: answered(e) }
     }
   }
   async function dispatchAgain() {
     if (busy.value || !undispatched.value) return
     busy.value = true
-    await dispatch(undispatched.value.matter, undispatched.value.to)
+    await dispatch(undispatched.value.matter, undispatched.value)
     busy.value = false
   }
   async function save(to?: string) {
     if (busy.value || !kind.value || undispatched.value) return
     suggestions.cancel()
     problem.value = ''
-    if (suggestions.needsDangerCheck()) {
-      busy.value = true
-      await suggestions.checkDanger()
-      busy.value = false
-    }
+    wording.held.value = undefined
+    const changedUnseen = to ? wording.look() : undefined
+    busy.value = true
+    if (suggestions.needsDangerCheck()) await suggestions.checkDanger()
+    const unseen = changedUnseen && await changedUnseen()
+    busy.value = false
     completeEvent()
     errors.value = layout.missing()
     if (Object.keys(errors.value).length) return showMistake()
+    if (to && wording.holds({ resume: () => save(to), unit: useReference().orgName(to) }, unseen)) return
     busy.value = true
     const body = requestBody()
+    const sent = to && { to, ...wording.said(to) }
     // A draft is one matter, however often it is sent.
     const key = drafts.id()
     const post = (b: Body) => (carried
@@ -133,7 +144,7 @@ export function useSaving(form: Form, { layout, drafts, suggestions, saved, carr
       const r = await post(body)
       drafts.forget()
       if (!r) carried?.waits()
-      else if (to) await dispatch(r, to)
+      else if (sent) await dispatch(r, sent)
       else saved(r, 'registered')
     } catch (e) {
       showFailure(e)

@@ -1,5 +1,6 @@
-// The form for a new matter, on the console and the phone. It connects the layout, the drafts, the suggestions and the saving.
-import { computed, watch, type Ref } from 'vue'
+// The form for a new matter, on the console and the phone. It connects the layout, the drafts, the suggestions, the wording
+// and the saving.
+import { computed, ref, watch, type Ref } from 'vue'
 import { accusedField, keepAway } from '../accuse'
 import { useReference } from '../stores/reference'
 import { useSession } from '../stores/session'
@@ -10,6 +11,7 @@ import { creatable } from './kinds'
 import { useLayout, type Layout } from './layout'
 import { useSaving, type Carried, type Saved, type Saving } from './saving'
 import { useSuggestions, type Suggestions } from './suggestions'
+import { useCallWording, type CallWording } from './wording'
 
 export interface Intake extends Form {
   /** The kinds that this person may register. */
@@ -17,7 +19,10 @@ export interface Intake extends Form {
   layout: Layout
   drafts: Drafts
   suggestions: Suggestions
+  wording: CallWording
   saving: Saving
+  /** The unit that was chosen from the whole list. */
+  unit: Ref<string | undefined>
   /** Changes a field on a person's behalf. */
   set: (path: string, value: unknown) => void
   /** Sets the restriction that is suggested. */
@@ -47,7 +52,9 @@ export function useIntake(kindID: Ref<string>, changeKind: (id: string) => void,
   const layout = useLayout(form)
   const drafts = useDrafts(form, changeKind, afterRestore)
   const suggestions = useSuggestions(form, { maybeSaved: (): boolean => saving.maybeSaved(), onCallerFilled: drafts.save })
-  const saving = useSaving(form, { layout, drafts, suggestions, saved, carried })
+  const unit = ref<string>()
+  const wording = useCallWording(form, unit)
+  const saving = useSaving(form, { layout, drafts, suggestions, wording, saved, carried })
 
   /** begin takes over what was typed for another kind and is asked here too. */
   function begin(_: string, before?: string) {
@@ -59,7 +66,9 @@ export function useIntake(kindID: Ref<string>, changeKind: (id: string) => void,
     values.value = { ...layout.initialValues(), ...valuesOfPerson(kind.value), ...Object.fromEntries(typed) }
     errors.value = {}
     saving.problem.value = ''
+    unit.value = undefined
     suggestions.reset()
+    wording.reset()
     layout.reset()
   }
   watch(kindID, begin, { immediate: true })
@@ -70,6 +79,7 @@ export function useIntake(kindID: Ref<string>, changeKind: (id: string) => void,
     if (value === undefined) delete next[path]
     values.value = next
     delete errors.value[path]
+    wording.held.value = undefined
     suggestions.edited(path, before)
     drafts.saveEdit()
     suggestions.request()
@@ -79,6 +89,7 @@ export function useIntake(kindID: Ref<string>, changeKind: (id: string) => void,
     if (protection) set(protection.path, protection.value)
   }
   function afterRestore() {
+    wording.reset()
     suggestions.forgetEdits()
     suggestions.request()
     saving.assumeSent() // The page may have died while the draft was being saved as a matter.
@@ -88,5 +99,5 @@ export function useIntake(kindID: Ref<string>, changeKind: (id: string) => void,
     saving.reset()
     begin(kindID.value)
   }
-  return { ...form, kinds: computed(creatable), layout, drafts, suggestions, saving, set, acceptProtection, startNew }
+  return { ...form, kinds: computed(creatable), layout, drafts, suggestions, wording, saving, unit, set, acceptProtection, startNew }
 }

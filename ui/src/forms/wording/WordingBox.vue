@@ -1,0 +1,86 @@
+<script setup lang="ts">
+// What the unit will read, with the yes that a doubtful text needs and the caller's consent to be contacted.
+// Its lines have a fixed height, so that nothing moves when a proposal comes.
+import { computed, ref, watch } from 'vue'
+import { useReference } from '../../shared/stores/reference'
+import type { Wording } from '../../shared/wording'
+import { useAltKey } from '../submitkey'
+import { t } from './words'
+
+/** `title` names one matter of several. Such a box has no keys. */
+const { wording, id = 'step-wording', rows = 3, title = '', error = '', placeholder = '', hint = '' } =
+  defineProps<{ wording: Wording; id?: string; rows?: number; title?: string; error?: string; placeholder?: string; hint?: string }>()
+const { offer, text, edited, concerns, behind, agreed, doubtful, held, contact } = wording
+const reference = useReference()
+
+const status = computed(() => {
+  const waits = held.value ? t('notSent') : ''
+  if (error) return error
+  if (doubtful.value) return `▲ ${waits}${t('check', { concerns: concerns.value.join(t('mark.also')) })}`
+  if (held.value) return `▲ ${waits}${t('unseen')}`
+  if (behind.value) return `▲ ${t('behind')}`
+  if (edited.value !== undefined) return t('edited')
+  return agreed.value ? `✓ ${t('agreed')}` : title ? '' : t('only')
+})
+const tone = computed(() => (error || held.value ? 'red' : doubtful.value || behind.value ? 'amber' : 'soft'))
+const yes = computed(() => (held.value?.unit ? t('sendTo', { unit: held.value.unit }) : t(held.value ? 'send' : 'yes')))
+const barred = computed(() => reference.organisations.filter((o) => offer.value?.no_contact?.includes(o.code)).map((o) => o.name))
+
+const box = ref<HTMLElement>()
+watch(held, (press) => press && box.value?.scrollIntoView({ block: 'nearest' }))
+if (!title) {
+  useAltKey('KeyY', wording.agree)
+  useAltKey('KeyL', () => { if (wording.mayContact()) contact.value = !contact.value })
+}
+</script>
+
+<template>
+  <div ref="box" class="wording" :class="{ 'is-error': error, doubtful, held }">
+    <div class="line">
+      <label class="name" :for="id">{{ title || t('title') }}</label>
+      <label v-if="wording.mayContact()" class="contact">
+        <input v-model="contact" type="checkbox" :aria-keyshortcuts="title ? undefined : 'Alt+L'">
+        {{ t('contact') }}{{ barred.length ? t('except', { units: barred.join(t('mark.and')) }) : '' }}
+        <kbd v-if="!title" aria-hidden="true">Alt+L</kbd>
+      </label>
+      <span v-else-if="offer?.contact" class="soft small">{{ t('noContact') }}</span>
+    </div>
+    <textarea
+      :id="id" v-model="text" :rows="rows" lang="zh-CN" maxlength="8000" autocomplete="off" :placeholder="placeholder"
+      :aria-invalid="!!error" :aria-describedby="`${id}-status`"
+    />
+    <div class="line status">
+      <p :id="`${id}-status`" class="small" :class="tone" aria-live="polite">{{ status }}</p>
+      <button
+        v-if="doubtful || held" type="button" class="btn small" :class="{ main: held }" :aria-keyshortcuts="title ? undefined : 'Alt+Y'"
+        @click="wording.agree"
+      >
+        {{ yes }} <kbd v-if="!title" aria-hidden="true">Alt+Y</kbd>
+      </button>
+      <button v-else-if="edited !== undefined" type="button" class="btn small link" @click="edited = undefined">{{ t('restore') }}</button>
+    </div>
+    <p v-if="hint" class="small soft">{{ hint }}</p>
+  </div>
+</template>
+
+<style scoped>
+.wording { padding: 4px 12px; border-left: 3px solid var(--brand); border-radius: 4px; background: var(--inset); }
+.doubtful { border-left-color: var(--amber); }
+.held, .is-error { border-left-color: var(--red); }
+.line { display: flex; gap: 0 12px; align-items: center; justify-content: space-between; min-height: 28px; }
+.status { min-height: 36px; }
+.status p { line-height: 1.25; }
+.status .btn { flex: none; }
+.name { font-weight: 600; }
+textarea {
+  display: block; box-sizing: border-box; width: 100%; padding: 4px 10px; border: 1px solid var(--soft); border-radius: 4px;
+  background: var(--card); color: inherit; font: inherit; resize: vertical;
+}
+@media (max-width: 640px) {
+  .line { flex-direction: column; align-items: stretch; justify-content: flex-start; min-height: 72px; }
+  .status { gap: 4px; min-height: 88px; padding: 4px 0; }
+  .contact { display: flex; gap: 8px; align-items: center; min-height: 44px; }
+  .contact input { flex: none; width: 22px; height: 22px; }
+  kbd { display: none; }
+}
+</style>

@@ -1,0 +1,34 @@
+<script setup lang="ts">
+// The wordings of several matters in the form of one step. Each counts as seen once it has been scrolled into view.
+import { computed, onBeforeUnmount, onMounted, ref } from 'vue'
+import WordingBox from '../forms/wording/WordingBox.vue'
+import { goes, type Worded } from './bulk'
+import { t } from './words'
+
+const props = defineProps<{ all: Worded[] }>()
+const bare = computed(() => props.all.filter((one) => !goes(one)).length)
+const list = ref<HTMLElement>()
+const observer = new IntersectionObserver((entries) => {
+  const texts = [...list.value!.querySelectorAll('textarea')]
+  for (const entry of entries.filter((e) => e.isIntersecting)) props.all[texts.indexOf(entry.target as HTMLTextAreaElement)].see()
+}, { threshold: 0.9 })
+onMounted(() => list.value!.querySelectorAll('textarea').forEach((text) => observer.observe(text)))
+onBeforeUnmount(() => observer.disconnect())
+</script>
+
+<template>
+  <section class="pile" :aria-label="t('wordings')">
+    <p><b>{{ t('wordings') }}</b> <span class="amber small" role="status">{{ bare ? `▲ ${t('willGoBare', { n: bare })}` : '' }}</span></p>
+    <div ref="list" class="pile list">
+      <WordingBox
+        v-for="{ record, wording } in all" :id="`wording-${record.id}`" :key="record.id" :wording="wording" :rows="2"
+        :title="record.number || record.heading"
+      />
+    </div>
+  </section>
+</template>
+
+<style scoped>
+.pile { gap: 6px; }
+.list { max-height: 42vh; overflow: auto; }
+</style>
