@@ -5,7 +5,7 @@ type ScreeningInput struct {
 	Texts []string `json:"texts" maxItems:"100" maxLength:"8000"`
 	// Kind is that of the form's record, if it is known. Some kinds are not screened.
 	Kind string `json:"kind,omitempty" maxLength:"100"`
-	// New is set if the form registers a matter. A new event or petition is also held if it only asks for confidentiality.
+	// New is set if the form registers a matter. Only a new event or petition is held as an accusation.
 	New bool `json:"new,omitempty"`
 }
 

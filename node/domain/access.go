@@ -95,6 +95,7 @@ func OpensFiles(rules Rules, s Subject, def *Definition, r *Record) bool {
 // class). What no rule allows is SightNone.
 func SightOf(rules Rules, s Subject, def *Definition, r *Record) Sight {
 	best := SightNone
+	r = r.withoutUndone()
 	for _, g := range s.Grants {
 		if !barred(rules, s.User, g, def, r) {
 			best = max(best, sightOf(rules, s.User, g, def, r), sightOfAid(rules, g, def, r))

@@ -19,7 +19,7 @@ func barredFrom(rules Rules, user envelope.RecordID, g Grant) []string {
 	return nil
 }
 
-// recuser is implemented by rules that can read whether a matter mentions somebody on the roster. The fold never asks it either.
+// recuser is implemented by rules that can read whether a matter mentions somebody. The fold never asks it either.
 type recuser interface {
 	Hides(user envelope.RecordID, g Grant, def *Definition, r *Record) bool
 }

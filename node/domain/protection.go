@@ -18,7 +18,7 @@ type Protection struct {
 	Began int64
 	// MovedOn is set if the work has gone to another record, so that the units which had this one are not its team any more.
 	MovedOn bool
-	// Source is the matter from outside that was converted into this record. Its reporter is withheld here too.
+	// Source is the report that was converted into this record. Its reporter is withheld here too.
 	Source *Record
 }
 

@@ -55,7 +55,7 @@ const (
 // a matter of the asker's filter, so that moving an organisation changes no
 // record.
 func ScopeTerms(def *Definition, r *Record) []string {
-	r = r.withPresentTeam()
+	r = r.withoutUndone().withPresentTeam()
 	out := []string{termFamily + string(def.Family), termUnlimited, termCustodian + r.Custodian, termHolder + r.Holder,
 		termCreator + r.CreatedBy.String(), termReporter + r.Reporter}
 	switch {
@@ -102,8 +102,8 @@ func ScopeTerms(def *Definition, r *Record) []string {
 
 // ScopeOf gives the filter of the records of which the subject has at least
 // that sight. For every record, ScopeOf(t, s, at).Holds(ScopeTerms(def, r))
-// is SightOf(t, s, def, r) >= at. Only a shift's grant has a wider filter, which also holds
-// the matters that name its holder, so check each hit with SightOf.
+// is SightOf(t, s, def, r) >= at. But the filter also holds the matters that mention
+// the subject, so check each hit with SightOf.
 func ScopeOf(t Tree, s Subject, at Sight) Scope {
 	var out Scope
 	for _, g := range s.Grants {

@@ -116,3 +116,19 @@ func (f *folding) restoreFields(last Entry) {
 	envelope.SortSealed(f.r.Sealed)
 	f.entry.Changed = last.Changed
 }
+
+// withoutUndone returns r as if no undone step had sent it anywhere, so that a wrong dispatch leaves its unit nothing to read.
+// The fold still counts such a step, as every release does.
+func (r *Record) withoutUndone() *Record {
+	c := r
+	for i := 1; i < len(r.Steps); i++ {
+		if r.Steps[i].Effect == Undo && r.Steps[i-1].Target != "" {
+			if c == r {
+				c = new(*r)
+				c.Steps = slices.Clone(r.Steps)
+			}
+			c.Steps[i-1].Target = ""
+		}
+	}
+	return c
+}

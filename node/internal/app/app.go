@@ -37,7 +37,7 @@ func New(views *view.Views) *App {
 	return &App{
 		Node:        Node{ledger, views, views},
 		Directory:   Directory{lookup, matters, views},
-		Records:     Records{ledger, lookup, matters, views, views},
+		Records:     Records{ledger, lookup, matters, views, views.Protection, views},
 		Commands:    Commands{ledger, matters, views},
 		Intake:      intake.Of(matters),
 		Files:       Files{views.Files, matters, views},

@@ -10,6 +10,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/core/ledger"
 	"github.com/fengqiao/fengqiao/node/internal/core/lookup"
 	"github.com/fengqiao/fengqiao/node/internal/core/policy"
+	"github.com/fengqiao/fengqiao/node/internal/core/protection"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
 	"github.com/fengqiao/fengqiao/node/internal/core/store"
 	"github.com/fengqiao/fengqiao/node/internal/core/view"
@@ -22,7 +23,9 @@ type Records struct {
 	recordsFromLookup
 	recordsFromMatters
 	recordsFromViews
-	core *view.Views
+	// Protection decides who learns a reporter and reads their words.
+	Protection *protection.Rules
+	core       *view.Views
 }
 
 type recordsFromLedger interface {
@@ -43,16 +46,8 @@ type recordsFromLedger interface {
 type recordsFromLookup interface {
 	// Visible returns a record and its type, or errs.ErrNotFound if the subject may not see it.
 	Visible(p *policy.Policy, s domain.Subject, id envelope.RecordID) (*domain.Record, *domain.Definition, error)
-	// Anonymise replaces the names and numbers of a record's people in a text, for the fields that match.
-	Anonymise(def *domain.Definition, record *domain.Record, text, with string, match func(path string) bool) (string, error)
 	// TopicsOf returns the topic of an event. For what one person may know of it, see Viewer.Topic.
 	TopicsOf(def *domain.Definition, record *domain.Record) (lookup.Topics, error)
-	// WordingOf returns what the desk confirmed for the units of a report whose reporter is withheld.
-	WordingOf(record *domain.Record) (lookup.Wording, error)
-	// Redact takes the reporter and all telephone numbers out of a text, as far as patterns find them.
-	Redact(record *domain.Record, text string) (string, error)
-	// RedactButPlace takes the reporter out of words that lead to an emergency, unless their name may say where it is.
-	RedactButPlace(record *domain.Record, text string) (string, error)
 	// AccusedOf returns the people whom a record accuses.
 	AccusedOf(record *domain.Record) (policy.Accused, error)
 	// VersionOf returns the version of a record that holds a setting, also before it exists.
@@ -101,12 +96,6 @@ type recordsFromViews interface {
 	Erasure(record *domain.Record, lang string) (*api.Erasure, error)
 	// CountConflicts counts the records on which people of this box must decide.
 	CountConflicts() (int64, error)
-}
-
-// WithoutReporter takes the reporter of a matter from outside out of a text.
-func (r Records) WithoutReporter(record *domain.Record, text string) (string, error) {
-	text, err := r.core.Lookup.ReplaceReporter(record, text)
-	return lookup.HideNumbers(text), err
 }
 
 // HasCue reports whether a text of a record reads as if it should be restricted.

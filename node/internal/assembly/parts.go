@@ -8,6 +8,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/core/ledger"
 	"github.com/fengqiao/fengqiao/node/internal/core/lookup"
 	"github.com/fengqiao/fengqiao/node/internal/core/matter"
+	"github.com/fengqiao/fengqiao/node/internal/core/protection"
 	"github.com/fengqiao/fengqiao/node/internal/core/view"
 	"github.com/fengqiao/fengqiao/node/internal/feature/account"
 	"github.com/fengqiao/fengqiao/node/internal/feature/answers"
@@ -95,7 +96,7 @@ func newCore(o ledger.Options) *Box {
 	b := &Box{Ledger: ledger.New(o)}
 	b.Lookup = lookup.New(b.Ledger)
 	b.Custody = custody.New(b.Ledger, b.Lookup)
-	b.Files = files.New(b.Ledger, b.Lookup)
+	b.Files = files.New(b.Ledger, b.Lookup, protection.New(b.Ledger, b.Lookup))
 	b.Matters = matter.New(b.Ledger, b.Lookup, b.Custody, b.Files)
 	b.Views = view.New(b.Ledger, b.Lookup, b.Custody, b.Files, b.Matters)
 	return b

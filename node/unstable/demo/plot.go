@@ -108,6 +108,25 @@ func (s *seeder) writer(who string, in service.Input) service.Caller {
 	return c
 }
 
+// worded returns the input of a move. The desk sends an event to a unit in the words of its title and place.
+func (s *seeder) worded(id envelope.RecordID, m move) service.Input {
+	if m.step != "dispatch" && m.step != "assist" {
+		return m.in
+	}
+	box := assembly.Of(s.box)
+	r, err := box.Ledger.Record(id)
+	if s.keep(err); err != nil || r.Definition.ID != "event" {
+		return m.in
+	}
+	said, err := box.Lookup.PlainValues(r, "title", "place")
+	s.keep(err)
+	m.in.Wording, _ = said["title"].(string)
+	if place, known := said["place"].(string); known {
+		m.in.Wording += "\n发生地点：" + place
+	}
+	return m.in
+}
+
 // life creates a matter at a time and takes its moves one after another.
 // then, if any, hears of the matter when it is there.
 func (s *seeder) life(at int64, who, kind, step string, fields map[string]any, moves []move, then ...func(*domain.Record)) {
@@ -138,7 +157,7 @@ func (s *seeder) goOn(at int64, id envelope.RecordID, kind string, moves []move)
 		at = s.byDay(at, m.after)
 	}
 	s.at(at, func() {
-		in := m.in
+		in := s.worded(id, m)
 		if m.date != "" {
 			in.Fields = maps.Clone(in.Fields)
 			if in.Fields == nil {

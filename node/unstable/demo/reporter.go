@@ -108,7 +108,7 @@ func (r *Reporter) advance(e liveEvent) error {
 	if err != nil || now.State != e.record.State || now.Holder != e.record.Holder {
 		return err
 	}
-	record, err := s.box.Step(s.ctx, s.writer(m.who, m.in), e.record.ID, m.step, "", m.in)
+	record, err := s.box.Step(s.ctx, s.writer(m.who, m.in), e.record.ID, m.step, "", s.worded(e.record.ID, m))
 	if err != nil {
 		return fmt.Errorf("demo: event %s: %w", m.step, err)
 	}

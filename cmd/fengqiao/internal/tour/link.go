@@ -67,7 +67,7 @@ func (p *play) sendOut(duty *client, call sampleCall) (out sentOut, err error) {
 	if err != nil {
 		return out, err
 	}
-	if err := duty.step(event.ID, "dispatch", api.StepInput{Inputs: object{"to": call.Village}}); err != nil {
+	if err := duty.step(event.ID, "dispatch", api.StepInput{Inputs: object{"to": call.Village}, Wording: call.Title.ZH}); err != nil {
 		return out, err
 	}
 	err = p.wait("等机器连上群众窗口。", "Waiting for the box to reach the portal.", func() (bool, error) {

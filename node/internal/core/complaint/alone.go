@@ -32,6 +32,8 @@ func (unaided) Sources(envelope.RecordID) ([]envelope.RecordID, error)    { retu
 func (unaided) Open(*domain.Record, envelope.SealedField) (string, error) { return "", errUnaided }
 func (unaided) StandIns() map[string]string                               { return nil }
 
+func (unaided) ReportMayAccuse(*domain.Record) (func(string) bool, error) { return nil, errUnaided }
+
 func (unaided) Conflicts(r *domain.Record) ([]domain.LateStep, error) {
 	if Returned(r) {
 		return nil, errUnaided

@@ -23,6 +23,8 @@ type Box interface {
 	// Conflicts returns the steps on a record that lost against another box's step.
 	Conflicts(*domain.Record) ([]domain.LateStep, error)
 	Open(*domain.Record, envelope.SealedField) (string, error)
+	// ReportMayAccuse returns a test of whether the words of a matter could be about an account.
+	ReportMayAccuse(*domain.Record) (func(account string) bool, error)
 	// StandIns maps the accounts of those who are away today to their stand-ins.
 	StandIns() map[string]string
 }

@@ -98,7 +98,7 @@ func (c *Complaint) Protect(r *domain.Record) *domain.Record {
 	m := c.byID[r.ID]
 	var source *domain.Record
 	if id, relation := records.Origin(r); relation == records.RelationConvertedFrom && c.byID[id] != nil &&
-		records.FromOutside(c.byID[id].record) {
+		records.IsReported(c.byID[id].record) {
 		source = c.byID[id].record
 	}
 	causes, own := c.restricted, domain.Restricted(m.def, m.record)

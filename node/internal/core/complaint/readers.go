@@ -109,7 +109,7 @@ func (c *Complaint) namedFor(box Box, m *member) (named []string, err error) {
 	}
 	mentions := func(string) bool { return false }
 	if unasked {
-		if mentions, err = MentionsOf(box, c.policy, m.def, m.record); err != nil {
+		if mentions, err = box.ReportMayAccuse(m.record); err != nil {
 			return nil, err
 		}
 	}

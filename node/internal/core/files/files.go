@@ -12,12 +12,14 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/core/jobs"
 	"github.com/fengqiao/fengqiao/node/internal/core/ledger"
 	"github.com/fengqiao/fengqiao/node/internal/core/lookup"
+	"github.com/fengqiao/fengqiao/node/internal/core/protection"
 )
 
 // Files are the attachments of the box.
 type Files struct {
-	Ledger *ledger.Ledger
-	Lookup *lookup.Lookup
+	Ledger     *ledger.Ledger
+	Lookup     *lookup.Lookup
+	Protection *protection.Rules
 
 	Away    atomic.Pointer[Away]
 	Unread  chan struct{} // the text of attachments is wanted
@@ -34,8 +36,8 @@ type Files struct {
 }
 
 // New registers the jobs and the health check for attachments.
-func New(l *ledger.Ledger, find *lookup.Lookup) *Files {
-	b := &Files{Ledger: l, Lookup: find}
+func New(l *ledger.Ledger, find *lookup.Lookup, rules *protection.Rules) *Files {
+	b := &Files{Ledger: l, Lookup: find, Protection: rules}
 	b.prepare()
 	return b
 }

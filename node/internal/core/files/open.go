@@ -176,7 +176,7 @@ func (b *Files) Attached(c policy.Caller, id envelope.RecordID, hash envelope.Ha
 	if !domain.OpensFiles(a.policy, c.Subject, a.def, a.record) {
 		return a, errs.ErrForbidden
 	}
-	withheld, err := b.Lookup.WithholdsFile(a.policy, c, a.record, a.file)
+	withheld, err := b.Protection.WithholdsFile(c, a.record, a.file)
 	if withheld {
 		return a, errs.ErrForbidden
 	}

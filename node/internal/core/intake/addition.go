@@ -98,7 +98,7 @@ func (in Intake) Holds(r *domain.Record, a Addition) (bool, error) {
 		return false, errs.ErrUnknownKind
 	}
 	if domain.Accuses(def, r) { // its readers were chosen one by one
-		return slices.ContainsFunc(domain.Named(def, r), in.matters.Ledger.Mentions(r.Custodian, a.text())), nil
+		return slices.ContainsFunc(domain.Named(def, r), in.matters.Protection.MayAccuse(a.text())), nil
 	}
 	reason, err := in.reasonToHold(r.Custodian, a.text(), a.Confidential)
 	return reason == matter.Informed || reason != "" && !domain.Restricted(def, r), err

@@ -16,25 +16,22 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/lib/errs"
 )
 
-// Steps that the desk takes with one press.
-const (
-	stepLift    = "lift_hold"
-	stepRelease = "release_reporter"
-)
+// stepLift ends a hold with one press.
+const stepLift = "lift_hold"
 
 // decidesOnHold reports whether a matter is held and the caller is one of those who confirm or lift that.
 func (in Intake) decidesOnHold(c policy.Caller, def *domain.Definition, r *domain.Record) bool {
 	p := in.matters.Ledger.Policy.Load()
 	return records.Held(def, r) && in.matters.Ledger.HoldsSeat(r.Custodian) && lookup.See(p, c.Subject, def, r).Sight == domain.SightTeam &&
-		(domain.Accuses(def, r.Bare()) || policy.KeepsReporter(c, r)) && !in.accusesAuthor(c, def, r)
+		(domain.Accuses(def, r.Bare()) || in.matters.Protection.MayWord(c.OffShift(), def, r)) && !in.accusesAuthor(c, r)
 }
 
 // accusesAuthor reports whether the caller entered a held matter that may be about them. In doubt it is.
-func (in Intake) accusesAuthor(c policy.Caller, def *domain.Definition, r *domain.Record) bool {
+func (in Intake) accusesAuthor(c policy.Caller, r *domain.Record) bool {
 	if c.User != r.CreatedBy {
 		return false
 	}
-	mentions, err := in.matters.Ledger.MentionsOf(def, r)
+	mentions, err := in.matters.Protection.ReportMayAccuse(r)
 	return err != nil || mentions(c.User.String())
 }
 
@@ -106,7 +103,7 @@ func (in Intake) liftedFields(def *domain.Definition, r *domain.Record) (map[str
 	return fields, err
 }
 
-// annotate says on a matter's page what is held or withheld, and offers the desk its steps.
+// annotate says on a matter's page what is held, and offers the desk its steps.
 func (in Intake) annotate(v *view.Viewer, f lookup.Found, out *api.Record) error {
 	r, def := f.Record, f.Def
 	if in.decidesOnHold(v.Caller, def, r) {
@@ -115,15 +112,6 @@ func (in Intake) annotate(v *view.Viewer, f lookup.Found, out *api.Record) error
 			return err
 		}
 		out.Notes = append(out.Notes, holdNote(v, def, r, stays))
-	}
-	if _, alongside := records.Alongside(r); f.Sight == domain.SightTeam && (records.IsOpen(def, r) || alongside) {
-		notes, err := in.reporterNotes(v, def, r)
-		if out.Notes = append(out.Notes, notes...); err != nil {
-			return err
-		}
-	}
-	if matter.AwaitsReporter(v.Policy, v.Caller, def, r) {
-		blockAccepting(v, f, out)
 	}
 	if f.Sight < domain.SightTeam || !domain.Restricted(def, r) || r.Erased {
 		return nil

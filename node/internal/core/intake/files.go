@@ -11,6 +11,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/core/marks"
 	"github.com/fengqiao/fengqiao/node/internal/core/matter"
 	"github.com/fengqiao/fengqiao/node/internal/core/policy"
+	"github.com/fengqiao/fengqiao/node/internal/core/protection"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
 	"github.com/fengqiao/fengqiao/node/internal/core/view"
 	"github.com/fengqiao/fengqiao/node/internal/lib/errs"
@@ -20,14 +21,14 @@ import (
 const stepGiveFiles = "give_files"
 
 // lackingFiles returns those who were given a matter or told of it, and from whom one of its attachments is withheld.
-func (in Intake) lackingFiles(p *policy.Policy, r *domain.Record) (targets []string, err error) {
+func (in Intake) lackingFiles(r *domain.Record) (targets []string, err error) {
 	for _, file := range r.Files {
-		f, err := in.matters.Lookup.ReportedFile(r, file)
+		f, err := in.matters.Protection.ReportedFile(r, file)
 		if err != nil {
 			return nil, err
 		}
 		for _, report := range f.Reports {
-			for _, target := range withheldFrom(p, report, reached(r)) {
+			for _, target := range in.lacking(report, reached(r), func(a protection.Access) bool { return a.OpensFiles(report) }) {
 				if !slices.Contains(f.GivenTo, target) && !slices.Contains(targets, target) {
 					targets = append(targets, target)
 				}
@@ -39,8 +40,8 @@ func (in Intake) lackingFiles(p *policy.Policy, r *domain.Record) (targets []str
 
 // annotateFiles asks the desk whether the units may open a report's attachments.
 func (in Intake) annotateFiles(v *view.Viewer, f lookup.Found, out *api.Record) error {
-	targets, err := in.lackingFiles(v.Policy, f.Record)
-	if len(targets) == 0 || !records.IsOpen(f.Def, f.Record) || !matter.MayWord(v.Policy, v.Caller, f.Def, f.Record) {
+	targets, err := in.lackingFiles(f.Record)
+	if len(targets) == 0 || !records.IsOpen(f.Def, f.Record) || !in.matters.Protection.MayWord(v.Caller, f.Def, f.Record) {
 		return err
 	}
 	names := in.names(targets)
@@ -58,13 +59,13 @@ func (in Intake) giveFiles(ctx context.Context, c policy.Caller, id envelope.Rec
 	if err != nil {
 		return nil, err
 	}
-	if !matter.MayWord(p, c, def, r) {
+	if !in.matters.Protection.MayWord(c, def, r) {
 		return nil, errs.ErrForbidden
 	}
-	targets, err := in.lackingFiles(p, r)
+	targets, err := in.lackingFiles(r)
 	if len(targets) == 0 {
 		return r, err
 	}
-	return in.matters.StepWith(ctx, policy.AsKeeper(c, r), id, records.StepNote, "", matter.Input{Note: "来件的附件已提供给" + in.names(targets)},
+	return in.matters.StepWith(ctx, protection.AsDesk(c, r), id, records.StepNote, "", matter.Input{Note: "来件的附件已提供给" + in.names(targets)},
 		marks.FilesGiven.With(map[string]any{domain.InTargets: targets}))
 }

@@ -29,8 +29,13 @@ const (
 // another reason would still be read by every officer, so one that names an officer is an informer's.
 func (in Intake) reasonToHold(tenant, text string, confidential bool) (string, error) {
 	cues, err := in.matters.Lookup.CuesIn(tenant, text)
+	if err != nil {
+		return "", err
+	}
 	other := cues.OtherReason()
-	if cues.Accuse() || confidential || (other != "" || strings.Contains(text, "举报")) && cues.NamesColleague {
+	noDesk, err := in.matters.Protection.LeavesNoDesk(tenant, text) // The hold then takes it to the county.
+	if cues.Accuse() || confidential || noDesk && in.matters.Ledger.Policy.Load().AboveTenant(tenant) != "" ||
+		(other != "" || strings.Contains(text, "举报")) && cues.NamesColleague {
 		return matter.Informed, err
 	}
 	return other, err
@@ -100,7 +105,7 @@ func (in Intake) nameFirstReaders(create *matter.Draft, text string) error {
 // when the matter is late. A member of staff who entered it reads it too, and is enough if they work at a desk.
 func (in Intake) readers(family domain.Family, tenant, text string, author envelope.RecordID, late bool) ([]string, error) {
 	p := in.matters.Ledger.Policy.Load()
-	named := in.matters.Ledger.Mentions(tenant, text)
+	named := in.matters.Protection.MayAccuse(text)
 	mayRead := func(account string) bool { return p.Works(account) && !named(account) }
 	shift, err := in.matters.StepHooks.CurrentShift(tenant)
 	if err != nil {

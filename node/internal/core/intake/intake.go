@@ -1,6 +1,6 @@
 // Package intake screens every text that comes in, and enters what the portal, other systems and devices send.
 // Words of danger ring at the desk, and what may be confidential is held for the desk on shift. Of what comes
-// from outside nothing is dropped, and the reporter stays unknown to villages until the desk releases them.
+// from outside nothing is dropped. It also gives the desk its steps for the rules of the package protection.
 package intake
 
 import (
@@ -41,9 +41,9 @@ func Of(m *matter.Matters) Intake { return Intake{m} }
 // Register adds the desk's steps, the notes on a matter's page and the background work to a box.
 func Register(v *view.Views) {
 	in := Of(v.Matters)
-	v.ViewHooks.Pages = append(v.ViewHooks.Pages, in.annotateCry, in.annotateWording, in.annotateFiles, in.annotate)
-	v.ViewHooks.Inbox = append(v.ViewHooks.Inbox, view.InboxSource{ID: "reporters", Title: domain.Text{ZH: "反映人", EN: "Reporters"},
-		Who: deskRoles, Read: in.awaitedReporters},
+	v.ViewHooks.Pages = append(v.ViewHooks.Pages, in.annotateCry, in.annotateWording, in.annotateFiles, in.annotate, in.annotateReporter,
+		in.annotateMentions)
+	v.ViewHooks.Inbox = append(v.ViewHooks.Inbox,
 		view.InboxSource{ID: "wordings", Title: domain.Text{ZH: "转述", EN: "Wordings"}, Who: deskRoles, Read: in.awaitedWordings},
 		view.InboxSource{ID: "danger", Title: domain.Text{ZH: "遇险求助", EN: "Reports of danger"}, Who: deskRoles, Read: in.cryRows})
 	v.Ledger.Added.Lists = append(v.Ledger.Added.Lists,
@@ -54,13 +54,14 @@ func Register(v *view.Views) {
 		Scope: in.SeatScope})
 	hooks := &v.Matters.StepHooks
 	hooks.Screen = in.screen
+	hooks.Entries[mentionLifted.Name] = mentionLifted
 	hooks.Due = append(hooks.Due, in.followRoster)
 	hooks.Alarms[records.ReasonDanger] = matter.AlarmRule{Cause: in.cryCause, WithoutMatter: true, Rest: matter.AlarmRest}
 	hooks.Arrived = append(hooks.Arrived, in.applyEscalations, in.relayCries)
 	hooks.Steps = append(hooks.Steps, []matter.StepHook{
 		{Take: matter.Action(stepLift, in.lift)},
-		{Take: matter.Action(stepRelease, in.releaseTo(records.Successor))},
-		{Take: matter.Action(stepReleaseAlongside, in.releaseTo(records.Alongside))},
+		{Take: matter.Action(stepRelease, in.release)},
+		{Take: matter.Action(stepLiftMention, in.liftMentions)},
 		{Take: matter.Action(stepGiveFiles, in.giveFiles)},
 		{Validate: guardReportedFields},
 		{Take: matter.Action(stepFalseAlarm, in.clearCries("false_alarm"))},

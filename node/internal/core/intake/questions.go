@@ -26,7 +26,6 @@ const (
 type verdict struct {
 	danger     bool
 	accusation bool     // It accuses somebody, or asks for confidentiality.
-	onlyAsks   bool     // It only asks for confidentiality.
 	byAccused  bool     // It is an accusation that mentions its author, whose no does not count.
 	denied     []string // the questions to which its author's no took effect
 }
@@ -49,8 +48,8 @@ func (in Intake) judge(c policy.Caller, text string, cries func(string) bool) (v
 	if err != nil {
 		return v, err
 	}
-	v.danger, v.accusation, v.onlyAsks = cries(text), cues.Accuse(), !cues.AccuseSomebody()
-	if v.byAccused = !v.onlyAsks && in.matters.Ledger.Mentions(tenant, text)(c.User.String()); v.byAccused || len(c.Denied) == 0 {
+	v.danger, v.accusation = cries(text), cues.Accuse()
+	if v.byAccused = cues.AccuseSomebody() && in.matters.Protection.MayAccuse(text)(c.User.String()); v.byAccused || len(c.Denied) == 0 {
 		return v, nil
 	}
 	if v.danger && !cries(in.notDenied(c, askDanger, text)) {
@@ -112,7 +111,7 @@ func (in Intake) Questions(c policy.Caller, draft api.ScreeningInput) (out api.S
 		if v.danger {
 			ask(&out.Danger, askDanger, text, v)
 		}
-		if v.accusation && (!v.onlyAsks || isReport) {
+		if v.accusation && isReport {
 			ask(&out.Accusation, askAccusation, text, v)
 		}
 	}

@@ -1,89 +1,84 @@
 package intake
 
 import (
+	"cmp"
 	"context"
-	"errors"
-	"math"
 	"slices"
+	"strconv"
 	"strings"
 
 	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/node/api"
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/core/lookup"
-	"github.com/fengqiao/fengqiao/node/internal/core/marks"
 	"github.com/fengqiao/fengqiao/node/internal/core/matter"
 	"github.com/fengqiao/fengqiao/node/internal/core/policy"
+	"github.com/fengqiao/fengqiao/node/internal/core/protection"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
 	"github.com/fengqiao/fengqiao/node/internal/core/view"
 	"github.com/fengqiao/fengqiao/node/internal/lib/errs"
 )
 
-// unreleased returns the offices and people who work on a matter and cannot see its reporter.
-func unreleased(p *policy.Policy, r *domain.Record) []string { return withheldFrom(p, r, working(r)) }
+// Steps that the desk takes with one press.
+const (
+	stepRelease     = "release_reporter"
+	stepLiftMention = "lift_mention"
+)
 
-// working returns the offices and people who work on a matter.
-func working(r *domain.Record) []string {
-	all := append([]string{r.Holder}, r.List(domain.FieldAssigned)...)
-	for _, a := range r.Assists {
-		all = append(all, a.Organisation)
+// reached returns the offices and people who work on a matter or were told of it.
+func reached(r *domain.Record) []string {
+	all := protection.Working(r)
+	for _, told := range r.Copies {
+		all = append(all, told.Target)
 	}
 	return all
 }
 
-// withheldFrom returns those of some offices and people who cannot see a matter's reporter.
-func withheldFrom(p *policy.Policy, r *domain.Record, candidates []string) (targets []string) {
-	if def, known := p.Definition(r.Definition); known && records.Mediates(def, r) {
-		return nil
-	}
-	released := policy.ReleasedTo(r)
+// lacking returns those of some offices and people who lack some access to a report, each once.
+func (in Intake) lacking(r *domain.Record, candidates []string, has func(protection.Access) bool) (targets []string) {
 	for _, target := range candidates {
-		knows := p.TenantOf(target) == target
-		if id, err := envelope.ParseRecordID(target); err == nil && p.Accounts[id] != nil {
-			knows = !p.WithholdsReporter(policy.Caller{Subject: domain.Subject{User: id, Grants: p.Accounts[id].Grants}}, r)
-		}
-		if !knows && !slices.ContainsFunc(append(released, targets...), func(to string) bool { return domain.Within(p, target, to) }) {
+		if !slices.Contains(targets, target) && !has(in.matters.Protection.AccessAt(target, r)) {
 			targets = append(targets, target)
 		}
 	}
 	return targets
 }
 
-// stepReleaseAlongside releases a reporter to the handlers of a successor, and not to the unit that still has its source.
-const stepReleaseAlongside = "release_to_successor"
-
-// successorFinder names one sort of successor of a matter.
-type successorFinder func(*domain.Record) (envelope.RecordID, bool)
-
-func (in Intake) releaseTo(find successorFinder) func(context.Context, policy.Caller, envelope.RecordID) (*domain.Record, error) {
-	return func(ctx context.Context, c policy.Caller, id envelope.RecordID) (*domain.Record, error) {
-		return in.release(ctx, c, id, find)
-	}
+// hasContact reports whether a report has a name or a number that the desk could give.
+func hasContact(r *domain.Record) bool {
+	return protection.IsReport(r) && (records.NamesCaller(r) || r.Has("petitioners/0/name"))
 }
 
-// release gives the reporter's name, telephone and words to those who work on the matter now.
-func (in Intake) release(ctx context.Context, c policy.Caller, id envelope.RecordID, find successorFinder) (*domain.Record, error) {
+// withoutContact returns those who work on a matter, cannot contact its reporter, and are not mentioned.
+func (in Intake) withoutContact(r *domain.Record) ([]string, error) {
+	targets := in.lacking(r, protection.Working(r), func(a protection.Access) bool { return a.Contact || a.Mentioned })
+	if len(targets) == 0 || !hasContact(r) {
+		return nil, nil
+	}
+	mentioned, err := in.matters.Protection.MentionedUnits(r, "")
+	return slices.DeleteFunc(targets, func(target string) bool { return slices.Contains(mentioned, target) }), err
+}
+
+// release gives the reporter's name and number to those who work on the matter now.
+func (in Intake) release(ctx context.Context, c policy.Caller, id envelope.RecordID) (*domain.Record, error) {
 	m := in.matters
-	p := m.Ledger.Policy.Load()
-	r, def, err := m.Lookup.Visible(p, c.Subject, id)
+	r, def, err := m.Lookup.Visible(m.Ledger.Policy.Load(), c.Subject, id)
 	if err != nil {
 		return nil, err
 	}
-	if !policy.KeepsReporter(c, r) || lookup.See(p, c.Subject, def, r).Sight < domain.SightTeam || r.Erased || !records.HasOutsideReporter(r) {
+	if !m.Protection.MayWord(c, def, r) {
 		return nil, errs.ErrForbidden
 	}
-	worked, err := in.workedOn(r, find)
+	targets, err := in.withoutContact(r)
+	if len(targets) == 0 || err != nil {
+		return r, err
+	}
+	c.Key = ""
+	d, err := m.DraftContact(c, def, r, targets)
 	if err != nil {
 		return nil, err
 	}
-	targets := unreleased(p, worked)
-	if len(targets) == 0 {
-		return r, nil
-	}
-	c = policy.AsKeeper(c, r)
-	c.Key = ""
-	return m.StepWith(ctx, c, id, records.StepNote, "", matter.Input{Note: "反映人的姓名、电话和来件原文已提供给" + in.names(targets)},
-		marks.Released.With(map[string]any{domain.InTargets: targets}))
+	return m.SubmitOne(ctx, d)
 }
 
 func (in Intake) names(targets []string) string {
@@ -94,120 +89,83 @@ func (in Intake) names(targets []string) string {
 	return strings.Join(names, "、")
 }
 
-func (in Intake) reporterNotes(v *view.Viewer, def *domain.Definition, r *domain.Record) ([]api.RecordNote, error) {
-	if r.Erased || !records.HasOutsideReporter(r) {
+// annotateReporter tells a unit who keeps the reporter, and offers the desk to give the contact.
+func (in Intake) annotateReporter(v *view.Viewer, f lookup.Found, out *api.Record) error {
+	r, def := f.Record, f.Def
+	if f.Sight < domain.SightTeam || !records.IsOpen(def, r) || !protection.IsReport(r) {
+		return nil
+	}
+	if !in.matters.Protection.MayWord(v.Caller, def, r) {
+		if a := v.Access(r); !a.Contact && (hasContact(r) || a.Mentioned) {
+			text := v.Say("反映人的姓名和电话由综治中心保管，需要联系时请找值班室 ",
+				"The centre keeps the reporter's name and number. Ask the desk if you need to reach them. ") + v.Policy.Phone(r.Custodian)
+			if domain.Accuses(def, r.Bare()) {
+				text += v.Say("。值班室没有人知悉本件的，请先用“回避和知悉人员”加上一位。", " If nobody there may know of this matter, name somebody first.")
+			}
+			out.Notes = append(out.Notes, api.RecordNote{ID: "reporter", Text: strings.TrimSpace(text)})
+		}
+		return nil
+	}
+	targets, err := in.withoutContact(r)
+	if names := in.names(targets); names != "" {
+		out.Notes = append(out.Notes, api.RecordNote{ID: "reporter",
+			Text: v.Say(names+"看不到反映人的姓名和电话。反映人同意他们联系的，才可以提供。",
+				names+" cannot see the reporter's name or number. Give them only if the reporter agrees to be contacted."),
+			Button: &api.NextStep{Step: stepRelease, Title: v.Say("提供姓名和电话", "Give name and number")}})
+	}
+	return err
+}
+
+var mentionLifted = matter.EntryType{Name: protection.EntryMentionLifted, Title: domain.Text{ZH: "解除回避", EN: "Mention lifted"},
+	Fields: []domain.Field{{Key: protection.KeyLifted, Title: domain.Text{ZH: "与此事无关", EN: "It is not about"},
+		Type: domain.TypeCodes, Table: "accounts", Max: 500}}}
+
+// liftable returns the mentioned people whose mention the caller may lift. That takes somebody who reads all of the matter.
+func (in Intake) liftable(c policy.Caller, def *domain.Definition, r *domain.Record) ([]string, error) {
+	rules := in.matters.Protection
+	if a := rules.AccessOf(c.OffShift(), r); !a.Reporter || !a.Words || !rules.MayWord(c.OffShift(), def, r) {
 		return nil, nil
 	}
-	if v.Policy.WithholdsReporter(v.Caller, r) {
-		text := strings.TrimSpace(v.Say("反映人的姓名、电话和来件原文由值班室保管，需要时请向值班室要 ",
-			"The desk keeps the reporter's name, telephone and own words. Ask there if you need them. ") + v.Policy.Phone(r.Custodian))
-		if domain.Accuses(def, r.Bare()) {
-			text += v.Say("。值班室没有人知悉本件的，请先用“回避和知悉人员”加上一位。", " If nobody there may know of this matter, name somebody first.")
-		}
-		return []api.RecordNote{{ID: "reporter", Text: text}}, nil
-	}
-	worked, err := in.workedOn(r, records.Successor)
-	if err != nil {
-		return nil, err
-	}
-	notes := in.askToRelease(v, r, worked, "reporter", stepRelease)
-	alongside, err := in.workedOn(r, records.Alongside)
-	if err != nil || alongside == r {
-		return notes, err
-	}
-	return append(notes, in.askToRelease(v, r, alongside, "successor_reporter", stepReleaseAlongside)...), nil
+	accounts, err := rules.MentionedPeople(def, r)
+	return slices.DeleteFunc(accounts, func(account string) bool { return account == c.User.String() }), err
 }
 
-// askToRelease tells the desk who works on a matter without knowing its reporter.
-func (in Intake) askToRelease(v *view.Viewer, r, worked *domain.Record, id, step string) []api.RecordNote {
-	targets := unreleased(v.Policy, worked)
-	if len(targets) == 0 || !policy.KeepsReporter(v.Caller, r) {
-		return nil
-	}
-	names := in.names(targets)
-	return []api.RecordNote{{ID: id, Urgent: records.IsEmergency(r) || worked != r,
-		Text: v.Say(names+"看不到反映人的姓名、电话和来件原文。反映的不是他们，才可以提供；提供后原文也一并可见。",
-			names+" cannot see the reporter's name, telephone or own words. Release them only if the matter is not about these people. "+
-				"They then read the original text too."),
-		Button: &api.NextStep{Step: step, Title: v.Say("提供姓名和电话", "Release name and telephone")}}}
-}
-
-// awaitedReporters asks the desk about the converted matters whose new handlers have not begun and cannot reach the reporter.
-func (in Intake) awaitedReporters(_ context.Context, v *view.Viewer) (rows []view.InboxRow, err error) {
+func (in Intake) liftMentions(ctx context.Context, c policy.Caller, id envelope.RecordID) (*domain.Record, error) {
 	m := in.matters
-	err = in.eachConverted(v.Policy, v.Policy.HomeOf(v.Caller, m.Ledger.Organisation()), func(r *domain.Record) error {
-		def, known := v.Policy.Definition(r.Definition)
-		if !known || !records.FromOutside(r) || v.See(def, r).Sight < domain.SightTeam {
-			return nil
-		}
-		successor, err := in.workedOn(r, records.AnySuccessor)
-		if err != nil || successor == r || successor.State != successor.Steps[0].To {
-			return err
-		}
-		if !r.Erased && len(unreleased(v.Policy, successor)) > 0 {
-			rows = append(rows, view.InboxRow{Key: "reporter/" + r.ID.String(), Group: view.GroupApprove,
-				Matter:   new(v.See(def, r)),
-				Progress: v.Say("承办方还没有反映人的姓名和电话", "Its handlers lack the reporter's name and telephone"),
-				Action:   view.InboxAction{Title: v.Say("去决定", "Decide")}})
-		}
-		return nil
-	})
-	return rows, err
-}
-
-// eachConverted visits a tenant's matters that wait for a successor, and those from outside beside which a successor has not begun.
-func (in Intake) eachConverted(p *policy.Policy, tenant string, visit func(*domain.Record) error) error {
-	failed := in.matters.Ledger.EachBetween(records.ConvertedKey(tenant), 0, math.MaxInt64, visit)
-	visitSource := func(successor *domain.Record) error {
-		source := domain.ProtectionOf(successor).Source
-		if source == nil {
-			return nil
-		}
-		if id, _ := records.Alongside(source); id != successor.ID {
-			return nil
-		}
-		source, err := in.matters.Ledger.Record(source.ID) // This one has its protection.
-		if err != nil {
-			return err
-		}
-		return visit(source)
-	}
-	for _, kind := range p.MatterKinds() {
-		def, _, _ := p.Kind(kind)
-		if first, converts := def.Step("take_from"); converts {
-			failed = errors.Join(failed, in.matters.Ledger.EachBetween(records.KeyOf("s", tenant, kind, first.To), 0, math.MaxInt64, visitSource))
-		}
-	}
-	return failed
-}
-
-// workedOn returns the matter that was opened in place of one from outside, or else that matter itself.
-func (in Intake) workedOn(r *domain.Record, find successorFinder) (*domain.Record, error) {
-	id, converted := find(r)
-	if !converted {
-		return r, nil
-	}
-	successor, err := in.matters.Ledger.Record(id)
-	if errors.Is(err, errs.ErrNotFound) {
-		return r, nil
-	}
+	r, def, err := m.Lookup.Visible(m.Ledger.Policy.Load(), c.Subject, id)
 	if err != nil {
 		return nil, err
 	}
-	if origin, _ := records.Origin(successor); origin != r.ID {
-		return r, nil
+	accounts, err := in.liftable(c, def, r)
+	if len(accounts) == 0 || err != nil {
+		return nil, cmp.Or(err, errs.ErrForbidden)
 	}
-	return successor, nil
+	c.Key = ""
+	d, err := m.DraftEntry(protection.AsDesk(c.OffShift(), r), id,
+		matter.EntryValues{Type: mentionLifted, Values: map[string]any{protection.KeyLifted: accounts}})
+	if err != nil {
+		return nil, err
+	}
+	return m.SubmitOne(ctx, d)
 }
 
-// blockAccepting shows the steps that would accept a case as not possible yet.
-func blockAccepting(v *view.Viewer, f lookup.Found, out *api.Record) {
-	for i := range out.Actions {
-		a := &out.Actions[i]
-		if step, known := f.Def.Step(a.Step); known && records.TakesUp(f.Def, f.Record, step.Effect, step.To) {
-			if a.Allowed, a.Why = false, matter.AskForReporter.In(v.Lang); out.Next != nil && out.Next.Step == a.Step {
-				out.Next = nil
-			}
-		}
+// annotateMentions tells the desk from whom words of a matter are kept.
+func (in Intake) annotateMentions(v *view.Viewer, f lookup.Found, out *api.Record) error {
+	const mostNamed = 6
+	if !policy.IsMatter(f.Def) {
+		return nil
 	}
+	accounts, err := in.liftable(v.Caller, f.Def, f.Record)
+	if len(accounts) == 0 {
+		return err
+	}
+	names := in.names(accounts[:min(len(accounts), mostNamed)])
+	if n := strconv.Itoa(len(accounts)); len(accounts) > mostNamed {
+		names += v.Say("等 "+n+" 人", " and others, "+n+" in all")
+	}
+	out.Notes = append(out.Notes, api.RecordNote{ID: "mentions",
+		Text: v.Say("此件可能提到了"+names+"，他们看不到这些原话，也看不到是谁反映的。",
+			"This matter may mention "+names+". They do not read those words, or learn who said them."),
+		Button: &api.NextStep{Step: stepLiftMention, Title: v.Say("与他们无关，解除回避", "It is not about them")}})
+	return err
 }

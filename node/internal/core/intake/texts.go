@@ -1,31 +1,25 @@
 package intake
 
 import (
-	"cmp"
 	"errors"
 	"fmt"
-	"regexp"
 	"slices"
 	"strings"
-
-	"golang.org/x/text/unicode/norm"
 
 	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/core/audit"
-	"github.com/fengqiao/fengqiao/node/internal/core/marks"
 	"github.com/fengqiao/fengqiao/node/internal/core/matter"
-	"github.com/fengqiao/fengqiao/node/internal/core/policy"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
 	"github.com/fengqiao/fengqiao/node/internal/lib/errs"
 	"github.com/fengqiao/fengqiao/node/internal/lib/seal"
 	"github.com/fengqiao/fengqiao/node/internal/lib/wire"
 )
 
-// This file screens what staff write, and the steps that the box relays. A new event or petition that reads as an accusation is held
-// itself. In any other write such a text becomes a held event, so that the matter's readers never see it and their work goes on.
+// This file screens what staff write, and the steps that the box relays. A new event or petition that reads as an accusation is held.
+// Any other text stays whole where it was written: see the package protection.
 
-// omitted stands for a text of which nothing is left. It does not say why, because the accused may read it.
+// omitted stands for a citizen's words that went whole into a held event. It does not say why, because the accused may read it.
 const omitted = "（略）"
 
 // screening is the screening of one write.
@@ -34,7 +28,7 @@ type screening struct {
 	matter.Message
 	existing map[envelope.RecordID]*domain.Record // nil for a record that this write creates
 	cries    []matter.SentText
-	apart    map[envelope.RecordID][]matter.SentText // accusations, by the record that they are taken out of
+	apart    map[envelope.RecordID][]matter.SentText // citizens' words that are held, by the record that they came for
 	marks    []*matter.Draft                         // say that a creation is held
 }
 
@@ -45,6 +39,7 @@ func (in Intake) screenTexts(m matter.Message) (matter.FollowUp, error) {
 	for _, t := range withoutCutTitles(m.Texts) {
 		isReport := t.Draft.Relay != 0 || slices.ContainsFunc(m.Drafts, func(d *matter.Draft) bool { return reports(d, t.Value) })
 		v, err := in.judge(m.Sender, t.Value, cryTest(m.Sender, isReport))
+		v.accusation = v.accusation && isReport
 		v.danger = v.danger && t.Draft.Relay != matter.RelayedAfterAlarm
 		if err == nil && (v.danger || v.accusation || t.Draft.Relay == matter.RelayedFromCitizen) {
 			err = w.act(t, v)
@@ -92,9 +87,8 @@ func (w *screening) act(t matter.SentText, v verdict) error {
 	if t.Draft.Relay == matter.RelayedFromCitizen && r != nil {
 		return w.holdRelayed(t, r)
 	}
-	retellsLifted := r != nil && WasLifted(r) && marks.In(t.Draft.Open) == marks.Wording
-	if v.accusation && !retellsLifted {
-		return w.hold(t, v)
+	if v.accusation {
+		return w.hold(t)
 	}
 	return nil
 }
@@ -122,26 +116,18 @@ func (w *screening) known(t matter.SentText, r *domain.Record) (bool, error) {
 	return strings.Contains(text, t.Value), err
 }
 
-// hold keeps an accusation from everybody but the desk.
-func (w *screening) hold(t matter.SentText, v verdict) error {
-	kept := false // Some record of the write protects the text.
+// hold keeps a new report that reads as an accusation from everybody but the desk.
+func (w *screening) hold(t matter.SentText) error {
 	for _, d := range w.Drafts {
-		if reports(d, t.Value) && !w.protects(d, t.Value) {
+		if reports(d, t.Value) && !domain.Accuses(d.Def, w.after(d)) {
 			mark, err := w.in.holdEntry(d, textOfDraft(d))
 			if err != nil {
 				return err
 			}
 			w.marks = append(w.marks, mark)
 		}
-		kept = kept || stores(d, t.Value) && w.protects(d, t.Value)
 	}
-	if v.onlyAsks {
-		return nil
-	}
-	if !kept {
-		w.apart[t.Draft.Record] = append(w.apart[t.Draft.Record], t)
-	}
-	return w.takeOut(t.Value)
+	return nil
 }
 
 // holdRelayed takes all words of a citizen out of their step, if the readers of its record may not see them.
@@ -151,53 +137,6 @@ func (w *screening) holdRelayed(t matter.SentText, r *domain.Record) error {
 	}
 	w.apart[r.ID] = append(w.apart[r.ID], t)
 	return w.in.matters.ReplaceText(t.Draft, r, t.Path, omitted)
-}
-
-// takeOut removes the accusing part of a text from the drafts whose records do not protect it.
-func (w *screening) takeOut(text string) error {
-	harmless, err := w.withoutAccusations(text)
-	if err != nil {
-		return err
-	}
-	for _, d := range w.Drafts {
-		if w.protects(d, text) {
-			continue
-		}
-		for _, stored := range d.Values.Text {
-			rest := cmp.Or(strings.ReplaceAll(stored.Value, text, harmless), omitted)
-			if stored.Path == domain.FieldTitle && isCutFrom(stored.Value, text) && !isCutFrom(stored.Value, harmless) {
-				rest = omitted
-			}
-			if rest == stored.Value || stored.Value == "" {
-				continue
-			}
-			if err := w.in.matters.ReplaceText(d, w.existing[d.Record], stored.Path, rest); err != nil {
-				return err
-			}
-		}
-	}
-	return nil
-}
-
-var sentences = regexp.MustCompile(`[^。！？；!?;]+[。！？；!?;]*`)
-
-// withoutAccusations ends each paragraph before its first sentence that accuses somebody, since the next ones tell the details.
-func (w *screening) withoutAccusations(text string) (string, error) {
-	var kept []string
-	for paragraph := range strings.SplitSeq(text, "\n") {
-		for _, at := range sentences.FindAllStringIndex(paragraph, -1) {
-			v, err := w.in.judge(w.Sender, paragraph[at[0]:at[1]], func(string) bool { return false })
-			if err != nil {
-				return "", err
-			}
-			if v.accusation {
-				paragraph = paragraph[:at[0]]
-				break
-			}
-		}
-		kept = append(kept, paragraph)
-	}
-	return strings.TrimSpace(strings.Join(kept, "\n")), nil
 }
 
 // after returns a draft's record with the open values that the write gives it.
@@ -212,17 +151,6 @@ func (w *screening) after(d *matter.Draft) *domain.Record {
 		}
 	}
 	return r
-}
-
-// protects reports whether a draft's record is an accusation, none of whose readers the text mentions. Its author does not count.
-func (w *screening) protects(d *matter.Draft, text string) bool {
-	r, before := w.after(d), w.existing[d.Record]
-	if !domain.Accuses(d.Def, r) || before == nil || !domain.Accuses(d.Def, before) {
-		return domain.Accuses(d.Def, r)
-	}
-	mentions := w.in.matters.Ledger.Mentions(r.Custodian, text)
-	author := w.Sender.User.String()
-	return !slices.ContainsFunc(domain.Named(d.Def, r), func(reader string) bool { return reader != author && mentions(reader) })
 }
 
 // reports tells whether a draft makes a text part of a new event or petition.
@@ -255,7 +183,7 @@ func (w *screening) followUp(completed []*matter.Draft) ([]*matter.Draft, error)
 		}
 		delete(w.apart, d.Record)
 		cries := slices.ContainsFunc(texts, func(t matter.SentText) bool { return slices.Contains(w.cries, t) })
-		drafts, err := w.draftApart(d, texts, Addition{Confidential: d.Relay != matter.RelayedFromCitizen}, cries)
+		drafts, err := w.draftApart(d, texts, Addition{}, cries)
 		if err != nil {
 			return nil, err
 		}
@@ -307,24 +235,13 @@ func (w *screening) author() (map[string]any, error) {
 	return w.in.matters.Lookup.PlainValues(account, "name", "phone")
 }
 
-func (in Intake) apartKey(request string, from envelope.RecordID, a Addition) string {
-	return fmt.Sprintf("%s/%s/%x", request, from, seal.MAC(in.matters.Ledger.Keys.Requests, []byte(a.text())))
-}
-
-// HeldFrom returns the event that was made of the one text which a request wrote on a record, or nil if that stayed where it was.
-func (in Intake) HeldFrom(sender policy.Caller, from envelope.RecordID, text string) (*domain.Record, error) {
-	a := Addition{Texts: []string{norm.NFC.String(text)}}
-	held, err := in.matters.Ledger.Record(AdditionID(in.apartKey(matter.MessageKey(sender), from, a)))
-	return held, unlessMissing(err)
-}
-
 // draftApart drafts an event with texts that were written on a draft's record. Their author is its reporter.
 func (w *screening) draftApart(d *matter.Draft, texts []matter.SentText, a Addition, rings bool) ([]*matter.Draft, error) {
 	m, r := w.in.matters, w.after(d)
 	for _, t := range texts {
 		a.Texts = append(a.Texts, t.Value)
 	}
-	a.Key, a.Urgency = w.in.apartKey(w.Key, d.Record, a), "normal"
+	a.Key, a.Urgency = fmt.Sprintf("%s/%s/%x", w.Key, d.Record, seal.MAC(m.Ledger.Keys.Requests, []byte(a.text()))), "normal"
 	if _, err := m.Ledger.Record(AdditionID(a.Key)); !errors.Is(err, errs.ErrNotFound) {
 		return nil, err // An earlier write of the same request had these words too.
 	}

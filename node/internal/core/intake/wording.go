@@ -6,6 +6,7 @@ import (
 	"math"
 	"slices"
 	"strings"
+	"unicode/utf8"
 
 	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/node/api"
@@ -14,6 +15,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/core/lookup"
 	"github.com/fengqiao/fengqiao/node/internal/core/marks"
 	"github.com/fengqiao/fengqiao/node/internal/core/matter"
+	"github.com/fengqiao/fengqiao/node/internal/core/protection"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
 	"github.com/fengqiao/fengqiao/node/internal/core/view"
 	"github.com/fengqiao/fengqiao/node/internal/lib/deidentify"
@@ -26,12 +28,12 @@ func withUnitsKey(custodian string) []byte { return records.KeyOf("with units", 
 
 // wordingState is how far the desk has worded a matter.
 type wordingState struct {
-	lookup.Wording
+	protection.Wording
 	unworded []passage
 }
 
 func wordingOf(v *view.Viewer, def *domain.Definition, r *domain.Record) (s wordingState, err error) {
-	if s.Wording, err = v.Box.Lookup.WordingOf(r); err == nil {
+	if s.Wording, err = v.Box.Protection.WordingOf(r); err == nil {
 		s.unworded, err = unworded(v, def, r, s.Wording)
 	}
 	return s, err
@@ -44,38 +46,40 @@ type passage struct {
 	text string
 }
 
-// unworded returns what reporters from outside have said in a matter and its wording does not cover, as the viewer reads it.
-func unworded(v *view.Viewer, def *domain.Definition, r *domain.Record, w lookup.Wording) (passages []passage, err error) {
-	add := func(f *envelope.SealedField) error {
-		text, err := v.Open(r, *f)
+// unworded returns what was reported in a matter and its wording does not cover, as the viewer reads it.
+func unworded(v *view.Viewer, def *domain.Definition, r *domain.Record, w protection.Wording) (passages []passage, err error) {
+	add := func(f envelope.SealedField) error {
+		text, err := v.Open(r, f)
 		if ledger.Unreadable(err) {
 			return nil
 		} else if err != nil {
 			return err
 		}
-		duplicate, err := v.Box.Lookup.CopiedFrom(r, text)
-		if duplicate != nil && records.HasOutsideReporter(duplicate) {
-			passages = append(passages, passage{duplicate, f.Path, text})
-		} else if records.HasOutsideReporter(r) {
-			passages = append(passages, passage{r, f.Path, text})
-		}
+		duplicate, err := v.Box.Protection.CopiedFrom(r, text)
+		passages = append(passages, passage{cmp.Or(duplicate, r), f.Path, text})
 		return err
 	}
-	for _, field := range def.Fields {
+	for _, field := range wordedFields(def, r) {
 		f, has := r.SealedAt(field.Key, seal.Full)
 		isNew := func(e domain.Entry) bool { return slices.Contains(e.Changed, field.Key) && !w.Covers(&e) }
-		if has && records.HasOutsideReporter(r) && lookup.IsReportedField(def, r, field.Key) &&
-			!lookup.IdentifiesReporter(def, r, field.Key) && slices.ContainsFunc(r.Steps, isNew) {
-			err = cmp.Or(err, add(&f))
+		if has && slices.ContainsFunc(r.Steps, isNew) {
+			err = cmp.Or(err, add(f))
 		}
 	}
 	for _, e := range records.AllEntries(r) {
 		note := records.FullValue(e.Sealed, domain.InNote)
-		if note != nil && lookup.IsReportedNote(&e) && marks.Of(e) != marks.Reporter && !w.Covers(&e) {
-			err = cmp.Or(err, add(note))
+		if note != nil && protection.IsReportedEntry(&e) && marks.Of(e) != marks.Reporter && !w.Covers(&e) {
+			err = cmp.Or(err, add(*note))
 		}
 	}
 	return passages, err
+}
+
+// wordedFields returns the fields of a report that a proposal is made from.
+func wordedFields(def *domain.Definition, r *domain.Record) []domain.Field {
+	return slices.DeleteFunc(slices.Clone(def.Fields), func(f domain.Field) bool {
+		return !protection.HoldsWords(r, f.Key) || f.Sensitivity != domain.SenseTeam
+	})
 }
 
 // propose returns a wording for the desk to edit: the one that stands, and then the new passages as the patterns leave them.
@@ -87,90 +91,144 @@ func propose(v *view.Viewer, def *domain.Definition, r *domain.Record, s wording
 			return "", err
 		}
 	}
-	var story, details []string
-	for _, said := range s.unworded {
-		text := said.text
-		if _, words, isCopy := marks.CutCopiedAddition(text); isCopy {
-			text = words
+	passages := slices.Clone(s.unworded)
+	for i, said := range passages {
+		if _, words, isCopy := marks.CutCopiedAddition(said.text); isCopy {
+			said.text = words
+		}
+		redact := v.Box.Protection.Redact
+		if records.IsEmergency(r) { // The unit may have to go to the reporter's home.
+			redact = v.Box.Protection.RedactButPlace
 		}
 		var err error
-		if records.IsEmergency(r) { // The unit may have to go to the reporter's home.
-			text, err = v.Box.Lookup.RedactButPlace(said.from, text)
-		} else {
-			text, err = v.Box.Lookup.Redact(said.from, text)
-			text = deidentify.WithoutIntroduction(text)
-		}
-		if err != nil {
+		if passages[i].text, err = redact(said.from, said.text); err != nil {
 			return "", err
+		}
+	}
+	return strings.TrimSpace(standing + "\n" + joinPassages(def, r, passages)), nil
+}
+
+// joinPassages puts the story first, and labels the rest.
+func joinPassages(def *domain.Definition, r *domain.Record, passages []passage) string {
+	var story, details []string
+	for _, said := range passages {
+		if !records.IsEmergency(r) {
+			said.text = deidentify.WithoutIntroduction(said.text)
 		}
 		switch field, isField := def.FieldAt(said.path); {
 		case !isField:
-			details = append(details, "补充："+text)
+			details = append(details, "补充："+said.text)
 		case said.path == domain.FieldTitle || records.IsStory(said.path):
-			story = append(story, text)
-		default:
-			details = append(details, field.Title.ZH+"："+text)
+			story = append(story, said.text)
+		case !slices.ContainsFunc(story, func(told string) bool { return strings.Contains(told, said.text) }):
+			details = append(details, field.Title.ZH+"："+said.text)
 		}
 	}
 	if len(story) > 1 && strings.Contains(story[1], strings.TrimSuffix(story[0], "…")) { // The title was cut from the story.
 		story = story[1:]
 	}
-	return strings.TrimSpace(strings.Join(slices.Concat([]string{standing}, story, details), "\n")), nil
+	return strings.Join(slices.Concat(story, details), "\n")
 }
 
-// reached returns the offices and people who were given a matter or told of it.
-func reached(r *domain.Record) []string {
-	all := working(r)
-	for _, told := range r.Copies {
-		all = append(all, told.Target)
+// offer returns a proposal as the forms get it. told is the report, if it is not stored yet.
+func offer(v *view.Viewer, def *domain.Definition, r *domain.Record, proposal, told string) (out api.Wording, err error) {
+	out = api.Wording{Text: proposal, Hint: wordingHint(v, r), Steps: []string{}}
+	for i := range def.Steps {
+		step := &def.Steps[i]
+		isTheirs := slices.ContainsFunc(v.Caller.Grants, func(g domain.Grant) bool { return slices.Contains(step.Roles, g.Role) })
+		if isTheirs && step.Effect != domain.Create && matter.ReachesUnits(step) {
+			out.Steps = append(out.Steps, step.ID)
+		}
 	}
-	return all
+	concerns, err := v.Box.Protection.Concerns(r, proposal)
+	if err != nil {
+		return out, err
+	}
+	for _, concern := range concerns {
+		out.Concerns, out.Draft, out.Text = append(out.Concerns, concern.In(v.Lang)), proposal, ""
+	}
+	out.NoContact, err = v.Box.Protection.MentionedUnits(r, told)
+	return out, err
 }
 
-// readersOfWording names those who were given a matter or told of it, and read the wording in place of a reporter's words.
-func (in Intake) readersOfWording(v *view.Viewer, r *domain.Record, s wordingState) string {
-	var targets []string
-	if records.HasOutsideReporter(r) {
-		targets = withheldFrom(v.Policy, r, reached(r))
+// ProposeWording returns the proposal for a report that is still being typed.
+func ProposeWording(v *view.Viewer, kind string, fields map[string]any) (api.Wording, error) {
+	def, _, known := v.Policy.Kind(kind)
+	if !known {
+		return api.Wording{}, errs.ErrUnknownKind
 	}
-	for _, said := range s.unworded {
-		targets = append(targets, withheldFrom(v.Policy, said.from, reached(r))...)
+	typed := func(path string) string { return cleanText(records.Text(fields[path])) }
+	r := &domain.Record{Custodian: v.Policy.TenantOfCaller(v.Caller),
+		Open: map[string]any{domain.FieldVillage: typed(domain.FieldVillage), records.FieldUrgency: typed(records.FieldUrgency),
+			protection.FieldPlace: typed(protection.FieldPlace)}}
+	name, phone := typed("reporter_name"), typed(protection.FieldPhone)
+	var passages []passage
+	var told []string
+	for _, field := range wordedFields(def, r) {
+		text := typed(field.Key)
+		if field.Max > 0 && utf8.RuneCountInString(text) > 2*int(field.Max) {
+			return api.Wording{}, errs.Wrong(field.Key, "too_long", field.Title.ZH+"太长了", field.Title.EN+" is too long.")
+		}
+		if text != "" {
+			passages = append(passages, passage{r, field.Key, protection.RedactDraft(text, name, phone, records.IsEmergency(r))})
+		}
+		if field.Key != protection.FieldPlace {
+			told = append(told, text)
+		}
 	}
+	out, err := offer(v, def, r, joinPassages(def, r, passages), strings.Join(told, "\n"))
+	out.Contact = name != "" || phone != ""
+	return out, err
+}
+
+// readersOfWording names those who work on a matter or were told of it, and read the wording in place of the report.
+func (in Intake) readersOfWording(v *view.Viewer, r *domain.Record) (string, error) {
+	mentioned, err := in.matters.Protection.MentionedUnits(r, "")
+	targets := in.lacking(r, reached(r), protection.Access.ReadsWords)
+	targets = append(targets, slices.DeleteFunc(reached(r), func(unit string) bool { return !slices.Contains(mentioned, unit) })...)
 	slices.SortFunc(targets, v.Policy.Compare)
 	if len(targets) == 0 && records.Responded(r) {
-		return v.Say("参加应急响应的单位", "The units of the response")
+		return v.Say("参加应急响应的单位", "The units of the response"), err
 	}
-	return in.names(slices.Compact(targets))
+	return in.names(slices.Compact(targets)), err
 }
 
 // annotateWording gives the desk the proposal for its forms, and says who reads the wording or lacks one.
 func (in Intake) annotateWording(v *view.Viewer, f lookup.Found, out *api.Record) error {
 	def, r := f.Def, f.Record
-	if v.Policy.WithholdsReporter(v.Caller, r) {
-		lockReportedFields(def, r, out)
-		return nil
+	if err := lockReportedFields(v, def, r, out); err != nil {
+		return err
 	}
-	if !records.HasOutsideReporter(r) && len(r.Children) == 0 || !matter.MayWord(v.Policy, v.Caller, def, r) {
+	if def.ID != records.KindEvent && !protection.IsReport(r) || !in.matters.Protection.MayWord(v.Caller, def, r) {
 		return nil
 	}
 	s, err := wordingOf(v, def, r)
 	if err != nil || s.Note == nil && len(s.unworded) == 0 {
 		return err
 	}
-	out.Wording = &api.Wording{Missing: len(s.unworded) > 0, Steps: []string{matter.StepReword}, Hint: wordingHint(v, r)}
-	if out.Wording.Text, err = propose(v, def, r, s); err != nil {
+	proposal, err := propose(v, def, r, s)
+	if err != nil {
 		return err
 	}
-	for i := range def.Steps {
-		step := &def.Steps[i]
-		isTheirs := slices.ContainsFunc(v.Caller.Grants, func(g domain.Grant) bool { return slices.Contains(step.Roles, g.Role) })
-		if isTheirs && step.Effect != domain.Create && matter.ReachesUnits(step) {
-			out.Wording.Steps = append(out.Wording.Steps, step.ID)
-		}
+	wording, err := offer(v, def, r, proposal, "")
+	if err != nil {
+		return err
 	}
-	readers := in.readersOfWording(v, r, s)
-	if readers == "" && s.Note == nil {
-		return nil
+	if wording.Missing = len(s.unworded) > 0; def.ID == records.KindEvent {
+		wording.Contact = hasContact(r)
+	} else if len(wording.NoContact) == 0 { // Its handlers read the report itself.
+		wording.Steps = slices.DeleteFunc(wording.Steps, func(id string) bool {
+			step, _ := def.Step(id)
+			return step.Holder == domain.HolderTo || step.Converts()
+		})
+	}
+	if !wording.Missing { // The desk has confirmed it.
+		wording.Text, wording.Draft, wording.Concerns = proposal, "", nil
+	}
+	wording.Steps, out.Wording = append(wording.Steps, matter.StepReword), &wording
+	readers, err := in.readersOfWording(v, r)
+	if readers == "" && s.Note == nil || err != nil {
+		return err
 	}
 	action := api.Action{Step: matter.StepReword, Effect: matter.StepReword, Title: v.Say("转述给承办单位", "Word it for the unit"),
 		Initials: "zsgcbdw", Allowed: true, Hint: v.Say("承办单位只看得到最新的一次转述。", "The unit reads only the latest wording.")}
@@ -197,7 +255,7 @@ func wordingHint(v *view.Viewer, r *domain.Record) string {
 		"The unit reads this in place of the report. Take out any name, address or detail that tells who sent it. Keep the place of the work.")
 	hint += v.Say("这段话也会写进给单位的消息，可能整个微信群都看得到。", " It also goes into the unit's message, which a whole chat group may read.")
 	switch {
-	case records.IsEmergency(r) && !r.Has(lookup.FieldPlace):
+	case records.IsEmergency(r) && !r.Has(protection.FieldPlace):
 		return hint + v.Say("这件紧急事项没有“发生地点”，填上之前他们也看得到原文和附件。",
 			" This emergency has no place. Until you fill that in, they also get the report and its attachments.")
 	case records.IsEmergency(r):
@@ -209,29 +267,32 @@ func wordingHint(v *view.Viewer, r *domain.Record) string {
 	return hint
 }
 
-// lockReportedFields keeps the fields of a report out of the corrections that a page offers to somebody who cannot read them.
-func lockReportedFields(def *domain.Definition, r *domain.Record, out *api.Record) {
-	for i := range out.Actions {
-		a := &out.Actions[i]
-		for _, field := range def.Fields {
-			if a.Effect == string(domain.Amend) && lookup.IsReportedField(def, r, field.Key) && !slices.Contains(a.Locked, field.Key) {
-				a.Locked = append(slices.Clip(a.Locked), field.Key)
-			}
+// lockReportedFields keeps out of a page's corrections the fields that the viewer does not read as they stand.
+func lockReportedFields(v *view.Viewer, def *domain.Definition, r *domain.Record, out *api.Record) error {
+	at := slices.IndexFunc(out.Actions, func(a api.Action) bool { return a.Effect == string(domain.Amend) })
+	if at < 0 || v.Access(r).Reporter {
+		return nil
+	}
+	a := &out.Actions[at]
+	for _, field := range def.Fields {
+		path := field.Key
+		if len(field.Fields) > 0 {
+			path += "/0/" + field.Fields[0].Key
+		}
+		locked, err := v.Box.Protection.Locks(v.Caller, def, r, path)
+		if err != nil {
+			return err
+		}
+		if locked && !slices.Contains(a.Locked, field.Key) {
+			a.Locked = append(slices.Clip(a.Locked), field.Key)
 		}
 	}
+	return nil
 }
 
-// guardReportedFields refuses such a correction. It would replace the reporter's words with the wording that stood in for them.
+// guardReportedFields refuses such a correction. It would replace the reporter's words with what stood in for them.
 func guardReportedFields(t *matter.Turn, d *matter.Draft, r *domain.Record, wrong *errs.InputError) {
-	if r == nil || !t.Policy().WithholdsReporter(d.Caller, r) {
-		return
-	}
-	raises := d.Values.Open[records.FieldUrgency] == records.UrgencyEmergency && !records.IsEmergency(r)
-	if raises && d.Caller.OnShift() && !t.Matters.Lookup.Cries(r) { // The desk's emergency opens the reporter's words.
-		wrong.Add(records.FieldUrgency, "reporter_withheld", "您看不到这件的原文，不能把它定为特急。另外得知有人遇险的，请另登记一件特急",
-			"You cannot read this report, so you cannot make it an emergency. If you know of danger, register an emergency of its own.")
-	}
-	if d.Step.Effect != domain.Amend {
+	if r == nil || d.Step.Effect != domain.Amend {
 		return
 	}
 	paths := matter.SortedKeys(d.Values.Open)
@@ -239,7 +300,7 @@ func guardReportedFields(t *matter.Turn, d *matter.Draft, r *domain.Record, wron
 		paths = append(paths, text.Path)
 	}
 	for _, path := range paths {
-		if lookup.IsReportedField(d.Def, r, path) {
+		if locked, err := t.Matters.Protection.Locks(d.Caller, d.Def, r, path); locked || err != nil {
 			wrong.Add(path, "reporter_withheld", "来件原文由值班室保管，要改请留言告诉值班室",
 				"The desk keeps the words of the report. Leave it a message if they need correcting.")
 		}
@@ -251,20 +312,16 @@ func (in Intake) awaitedWordings(_ context.Context, v *view.Viewer) (rows []view
 	tenant := v.Policy.HomeOf(v.Caller, in.matters.Ledger.Organisation())
 	err = in.matters.Ledger.EachBetween(withUnitsKey(tenant), 0, math.MaxInt64, func(r *domain.Record) error {
 		def, known := v.Policy.Definition(r.Definition)
-		if !known || !records.HasOutsideReporter(r) || len(unreleased(v.Policy, r)) == 0 || !matter.MayWord(v.Policy, v.Caller, def, r) {
+		units := in.lacking(r, protection.Working(r), protection.Access.ReadsWords)
+		if !known || len(units) == 0 || !in.matters.Protection.MayWord(v.Caller, def, r) {
 			return nil
 		}
 		s, err := wordingOf(v, def, r)
 		if len(s.unworded) > 0 {
 			rows = append(rows, view.InboxRow{Key: "wording/" + r.ID.String(), Group: view.GroupApprove, Matter: new(v.See(def, r)),
-				Progress: lacksWording(v, in.names(unreleased(v.Policy, r)), s), Action: view.InboxAction{Title: v.Say("去转述", "Word it")}})
+				Progress: lacksWording(v, in.names(units), s), Action: view.InboxAction{Title: v.Say("去转述", "Word it")}})
 		}
 		return err
 	})
 	return rows, err
-}
-
-// ProposeWording returns the proposal for a report that is still being typed.
-func ProposeWording(_ *view.Viewer, _ string, fields map[string]any) (api.Wording, error) {
-	return api.Wording{Draft: records.Text(fields[fieldContent]), Steps: []string{}}, nil
 }

@@ -23,7 +23,7 @@ type additions struct {
 	Erasing []func(envelope.RecordID) error                                             // the keys of a record are destroyed
 	Health  []func() []health.Check                                                     // what people should know of the box
 
-	Names func(def *domain.Definition, r *domain.Record, user envelope.RecordID) bool // see policy.PolicyBase
+	Reporters policy.Reporters
 
 	FactMoves []func(context.Context) error // one for each set of facts; see facts/move.go
 }

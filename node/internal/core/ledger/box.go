@@ -229,10 +229,7 @@ func (b *Ledger) loadDirectors(view *policy.Policy) error {
 // policyBase is what stays the same while the box lives alone, or federated.
 func (b *Ledger) policyBase() *policy.PolicyBase {
 	base := &policy.PolicyBase{Embedded: b.Kinds.Embedded, Origin: b.ID.Origin(), Level: b.Level,
-		Attended: b.attended}
-	base.Names = func(def *domain.Definition, r *domain.Record, user envelope.RecordID) bool {
-		return b.Added.Names(def, r, user)
-	}
+		Attended: b.attended, Reporters: b.Added.Reporters}
 	if b.InCounty() {
 		base.Tenant, base.Guests = b.ID.Organisation(), append(b.ID.Guests(), b.ID.Former()...)
 	}

@@ -70,21 +70,15 @@ func (b *Ledger) Relatives(r *domain.Record) ([]*domain.Record, error) {
 	return others, nil
 }
 
-// Mentions returns a test of whether a text names an account's person, office or role at a tenant.
-func (b *Ledger) Mentions(tenant, text string) func(account string) bool {
-	return complaint.Mentions(complaintReader{b}, b.Policy.Load(), tenant, text)
-}
-
-// MentionsOf is Mentions for the words of a matter.
-func (b *Ledger) MentionsOf(def *domain.Definition, r *domain.Record) (func(account string) bool, error) {
-	return complaint.MentionsOf(complaintReader{b}, b.Policy.Load(), def, r)
-}
-
 // complaintReader implements complaint.Box.
 type complaintReader struct{ *Ledger }
 
 func (b complaintReader) Record(id envelope.RecordID) (*domain.Record, error) {
 	return b.bareRecord(id)
+}
+
+func (b complaintReader) ReportMayAccuse(r *domain.Record) (func(string) bool, error) {
+	return b.Added.Reporters.ReportMayAccuse(r)
 }
 
 func (b complaintReader) StandIns() map[string]string {

@@ -15,7 +15,6 @@ type Lookup struct {
 	Names sync.Map // account → name, until the account changes
 
 	topics         topicReadings
-	namings        namings
 	accountChanges atomic.Uint64
 	current        atomic.Bool // see ListsAreCurrent
 	renewing       sync.Mutex  // held by RebuildStaleLists, so that a second call waits for the result of the first
@@ -26,6 +25,5 @@ func New(l *ledger.Ledger) *Lookup {
 	b := &Lookup{Ledger: l}
 	b.Ledger.Added.Loads = append(b.Ledger.Added.Loads, b.beginLists)
 	b.Ledger.Added.Carried = append(b.Ledger.Added.Carried, b.forgetChangedNames)
-	b.Ledger.Added.Names = b.namesPerson
 	return b
 }

@@ -131,3 +131,6 @@ func (b *Lookup) TargetName(p *policy.Policy, t string) string {
 	}
 	return b.AccountName(t)
 }
+
+// AccountChanges counts the writes of accounts that the store has taken.
+func (b *Lookup) AccountChanges() uint64 { return b.accountChanges.Load() }

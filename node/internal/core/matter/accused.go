@@ -457,7 +457,7 @@ func (b *Matters) nameNext(ctx context.Context, r *domain.Record, unavailable []
 		return true, nil
 	}
 	if why != "" {
-		mentions, err := b.Ledger.MentionsOf(def, r)
+		mentions, err := b.Protection.ReportMayAccuse(r)
 		if err != nil {
 			return true, err
 		}
@@ -540,7 +540,7 @@ func (b *Matters) restateAccusation(ctx context.Context, p *policy.Policy, now *
 // workedOn are those who know an older matter: who registered it, who handles
 // it and who moved it, unless the matter mentions them.
 func (b *Matters) workedOn(p *policy.Policy, def *domain.Definition, r *domain.Record) ([]string, error) {
-	mentions, err := b.Ledger.MentionsOf(def, r)
+	mentions, err := b.Protection.ReportMayAccuse(r)
 	if err != nil {
 		return nil, err
 	}

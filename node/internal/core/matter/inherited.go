@@ -6,7 +6,6 @@ import (
 	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/core/policy"
-	"github.com/fengqiao/fengqiao/node/internal/core/records"
 	"github.com/fengqiao/fengqiao/node/internal/lib/errs"
 )
 
@@ -14,8 +13,7 @@ import (
 func (t *Turn) guardInherited(by envelope.Actor, before, after *domain.Record) error {
 	p := t.Policy()
 	def, known := p.Definition(after.Definition)
-	account := p.Accounts[by.User]
-	if !known || before == nil || account == nil {
+	if !known || before == nil || p.Accounts[by.User] == nil {
 		return nil
 	}
 	before, err := t.Matters.Ledger.Protect(before)
@@ -23,10 +21,6 @@ func (t *Turn) guardInherited(by envelope.Actor, before, after *domain.Record) e
 		return err
 	}
 	inherited := domain.ProtectionOf(before)
-	caller := policy.Caller{Subject: domain.Subject{User: by.User, Grants: account.Grants}}
-	if AwaitsReporter(p, caller, def, before) && records.Mediates(def, after) {
-		return errs.Wrong("", "reporter_withheld", AskForReporter.ZH, AskForReporter.EN)
-	}
 	if !inherited.Accuses {
 		return nil
 	}
@@ -74,15 +68,6 @@ func onlyAccusedWork(p *policy.Policy, def *domain.Definition, r *domain.Record,
 	}
 	return works(true) && !works(false)
 }
-
-// AwaitsReporter reports whether the caller may not accept a case yet, because accepting it would show them a withheld reporter.
-func AwaitsReporter(p *policy.Policy, c policy.Caller, def *domain.Definition, r *domain.Record) bool {
-	return def.Family == domain.FamilyMediation && !records.Mediates(def, r) && p.WithholdsReporter(c, r)
-}
-
-// AskForReporter says why a case cannot be accepted yet.
-var AskForReporter = domain.Text{ZH: "申请人的姓名和电话还由值班室保管，值班室提供后才能受理",
-	EN: "The desk still keeps the applicant's name and telephone. The case can be accepted once the desk has released them."}
 
 // spreading are the effects that guardInherited refuses for every input.
 var spreading = []domain.Effect{domain.CopyTo, domain.AskAssist, domain.OfferTo, domain.MergeInto}

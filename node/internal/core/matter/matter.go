@@ -14,15 +14,17 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/core/jobs"
 	"github.com/fengqiao/fengqiao/node/internal/core/ledger"
 	"github.com/fengqiao/fengqiao/node/internal/core/lookup"
+	"github.com/fengqiao/fengqiao/node/internal/core/protection"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
 )
 
 // Matters writes records.
 type Matters struct {
-	Ledger  *ledger.Ledger
-	Lookup  *lookup.Lookup
-	Custody *custody.Custody
-	Files   *files.Files
+	Ledger     *ledger.Ledger
+	Lookup     *lookup.Lookup
+	Custody    *custody.Custody
+	Files      *files.Files
+	Protection *protection.Rules
 
 	Orphans   atomic.Int64 // accusations that nobody may handle
 	StepHooks Hooks
@@ -55,7 +57,7 @@ const (
 
 // New registers the core's own hooks, and the jobs that follow from writes.
 func New(l *ledger.Ledger, find *lookup.Lookup, keys *custody.Custody, attachments *files.Files) *Matters {
-	b := &Matters{Ledger: l, Lookup: find, Custody: keys, Files: attachments}
+	b := &Matters{Ledger: l, Lookup: find, Custody: keys, Files: attachments, Protection: attachments.Protection}
 	b.prepare()
 	return b
 }

@@ -47,7 +47,7 @@ const (
 	RelayedAfterAlarm        // Its channel rings for a cry by itself, also when the step cannot be taken.
 )
 
-// Screener reads a message for words of danger and for accusations, and may restrict its drafts or take texts out of them.
+// Screener reads a message for words of danger and for accusations, and may restrict its drafts.
 // It returns nil if nothing more is to be written.
 type Screener func(Message) (FollowUp, error)
 
@@ -65,14 +65,9 @@ func (b *Matters) screen(_ context.Context, w *write) (err error) {
 	if m.Texts = typedTexts(w, m.Drafts); len(m.Texts) == 0 && m.Drafts[0].Outside == nil {
 		return nil
 	}
-	m.Key = MessageKey(w.Caller)
+	m.Key = w.Caller.User.String() + "/" + cmp.Or(w.Caller.Request, w.Caller.Key, NewRecordID().String())
 	w.followUp, err = b.StepHooks.Screen(m)
 	return err
-}
-
-// MessageKey returns Message.Key for a sender's request.
-func MessageKey(c policy.Caller) string {
-	return c.User.String() + "/" + cmp.Or(c.Request, c.Key, NewRecordID().String())
 }
 
 // typedTexts returns each text of the drafts that a person typed, once. A planned write may also carry texts over from other

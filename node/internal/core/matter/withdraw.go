@@ -69,7 +69,7 @@ func (b *Matters) wordsAccuse(def *domain.Definition, r *domain.Record, user env
 		if err != nil {
 			return false, err
 		}
-		if text == "" || !b.Ledger.Mentions(r.Custodian, text)(user.String()) {
+		if text == "" || !b.Protection.MayAccuse(text)(user.String()) {
 			continue
 		}
 		if cues, err := b.Lookup.CuesIn(r.Custodian, text); cues.Accuse() || err != nil {

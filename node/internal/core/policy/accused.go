@@ -102,7 +102,7 @@ func (p *Policy) missingKeeper(def *domain.Definition, r *domain.Record, of Accu
 	keeps := func(account string) bool {
 		id, err := envelope.ParseRecordID(account)
 		return err == nil && p.Works(account) && !of.Involves(p, r, account) &&
-			slices.ContainsFunc(p.Accounts[id].Grants, func(g domain.Grant) bool { return keepsReporters(g.Role, def.ID) })
+			p.Box.Reporters.KnowsReporter(domain.Subject{User: id, Grants: p.Accounts[id].Grants}, def, r)
 	}
 	if len(of) == 0 || len(named) >= MostNamed || !records.FromOutside(r) || slices.ContainsFunc(named, keeps) {
 		return nil
@@ -228,7 +228,7 @@ func (p *Policy) MissingHandler(def *domain.Definition, r *domain.Record, of Acc
 	if ended {
 		name, exists := def.Step(records.StepName)
 		return missing(func(s domain.Subject, theirs *domain.Record) bool {
-			return !p.WithholdsReporter(Caller{Subject: s}, r) || exists && MayTake(p, Caller{Subject: s}, def, name, theirs)
+			return p.Box.Reporters.KnowsReporter(s, def, r) || exists && MayTake(p, Caller{Subject: s}, def, name, theirs)
 		})
 	}
 	next := missing(func(s domain.Subject, theirs *domain.Record) bool { return p.MovesOn(s, def, theirs) })

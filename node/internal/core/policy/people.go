@@ -178,6 +178,8 @@ type Caller struct {
 	Request string
 	// Denied are the tokens of the sentences of which the person said that they report no danger, or are no accusation.
 	Denied []string
+	// AnswersDataRequest is set while the caller answers a request for personal data, for which they must find the person.
+	AnswersDataRequest bool
 	// Allowed are the roles that have the right to what is asked. The audit names the caller's first among them.
 	Allowed []string
 }

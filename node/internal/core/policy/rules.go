@@ -105,8 +105,8 @@ type PolicyBase struct {
 	Attended func(envelope.RecordID) bool // whether somebody has used this box lately
 	Level    func() uint16                // the rules level in force
 
-	// Names reports whether the report of a matter, or of an alarm's matter, mentions somebody's name, office or post.
-	Names func(def *domain.Definition, r *domain.Record, user envelope.RecordID) bool
+	// Reporters is nil where nobody reads, as in a tool that only folds.
+	Reporters Reporters
 }
 
 // Hosts reports whether people of a tenant sign in at this box.

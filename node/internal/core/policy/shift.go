@@ -36,23 +36,6 @@ func (c Caller) ForStep(def *domain.Definition, step *domain.Step) Caller {
 
 func isLent(g domain.Grant) bool { return g.Shift != "" }
 
-// Recuses reports whether a grant is a shift's and a matter mentions its holder. The grant then gives no step on the matter,
-// and none on its alarms, since acknowledging one ends the call to the leader.
-func (p *Policy) Recuses(user envelope.RecordID, g domain.Grant, def *domain.Definition, r *domain.Record) bool {
-	return isLent(g) && (def.ID == records.KindAlarm || p.IsCasework(def.ID)) && p.Box.Names(def, r, user)
-}
-
-// Hides is Recuses for sight. An alarm is still heard.
-func (p *Policy) Hides(user envelope.RecordID, g domain.Grant, def *domain.Definition, r *domain.Record) bool {
-	return def.ID != records.KindAlarm && p.Recuses(user, g, def, r)
-}
-
-// Recused reports whether the caller runs a record's desk only through a shift that gives them no step on it.
-func (p *Policy) Recused(c Caller, def *domain.Definition, r *domain.Record) bool {
-	return slices.ContainsFunc(c.Grants, func(g domain.Grant) bool { return p.Recuses(c.User, g, def, r) }) &&
-		!p.Runs(c.OffShift(), r.Custodian)
-}
-
 // MayBorrowDesk reports whether a shift of a tenant would give somebody that role. Administrators get no casework that way.
 func (p *Policy) MayBorrowDesk(acc *Account, tenant string) bool {
 	return acc != nil && acc.InService() && p.TenantOf(acc.Home) == tenant && (p.Members == nil || acc.Tenant == tenant) &&

@@ -53,7 +53,7 @@ func NamesCaller(r *domain.Record) bool {
 		r.Erased && slices.ContainsFunc(r.Steps[0].Changed, func(path string) bool { return strings.HasPrefix(path, "reporter_") })
 }
 
-// Mediates reports whether a case was accepted for mediation. Its parties then meet, so its team has to know them.
+// Mediates reports whether a case was accepted for mediation.
 func Mediates(def *domain.Definition, r *domain.Record) bool {
 	return def.Family == domain.FamilyMediation &&
 		slices.ContainsFunc(StandingSteps(r), func(e domain.Entry) bool { return TakesUp(def, r, e.Effect, e.To) })

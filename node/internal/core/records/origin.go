@@ -58,9 +58,11 @@ func FromOutside(r *domain.Record) bool {
 		r.Author().Role == domain.RoleBox && !bySensor(r)
 }
 
-// HasOutsideReporter reports whether a matter came from outside, or was converted from one that did.
-func HasOutsideReporter(r *domain.Record) bool {
-	return FromOutside(r) || domain.ProtectionOf(r).Source != nil
+// IsReported reports whether somebody brought a matter: an event that no sensor sent, a petition, or an application for legal aid.
+func IsReported(r *domain.Record) bool {
+	kind := r.Definition.ID
+	return len(r.Steps) > 0 && (kind == KindPetition || kind == KindLegalAid ||
+		kind == KindEvent && (r.Author().Role != domain.RoleBox || !bySensor(r)))
 }
 
 // IsStory reports whether a field tells what happened.

@@ -30,7 +30,7 @@ func (v *Viewer) Alarm(r *domain.Record) (api.Alarm, error) {
 	def, known := v.Policy.Definition(r.Definition)
 	a.Recused = known && v.Policy.Recused(v.Caller, def, r)
 	boxOnly := !v.Box.Ledger.Kinds.Embedded.IsChoice(records.TableAlarmReason, a.Reason)
-	if known && boxOnly && r.Has("text") && !v.Caller.Away {
+	if known && boxOnly && r.Has("text") && !v.Caller.Away && !a.Recused {
 		detail, err := v.Plain(def, r, "text")
 		if err != nil {
 			return a, err
@@ -124,6 +124,7 @@ func (v *Viewer) nameMatter(a *api.Alarm, source, unit string) error {
 }
 
 // nameReaders gives the number of a confidential matter that the viewer may not open, and whom to tell.
+// Somebody whom it may be about learns neither.
 func (v *Viewer) nameReaders(a *api.Alarm, id envelope.RecordID) error {
 	r, err := v.Box.Ledger.Record(id)
 	if errors.Is(err, errs.ErrNotFound) || v.Caller.Away {
@@ -134,11 +135,11 @@ func (v *Viewer) nameReaders(a *api.Alarm, id envelope.RecordID) error {
 	}
 	switch def, known := v.Policy.Definition(r.Definition); {
 	case !known || !v.Policy.Runs(v.Caller, r.Custodian):
+	case a.Recused:
+		a.Matter = v.Say("限制知悉，请提醒带班领导", "Restricted. Remind the duty leader")
 	case domain.Accuses(def, r):
 		readers := v.targets(domain.Named(def, r))
 		a.Matter = r.Number + v.Say(" 限制知悉，请提醒 "+readers, " Restricted. Remind "+readers)
-	case v.Policy.Recused(v.Caller, def, r):
-		a.Matter = r.Number + v.Say(" 限制知悉，请提醒带班领导", " Restricted. Remind the duty leader")
 	}
 	return nil
 }
@@ -267,7 +268,8 @@ func (b *Views) Alarms(c policy.Caller) (api.AlarmList, error) {
 	return out, nil
 }
 
-// heardAlarms returns the alarms that ring with the viewer. Whoever sees one alarm of a tenant sees all.
+// heardAlarms returns the alarms that ring with the viewer. Whoever sees one alarm of a tenant sees all,
+// except those about a report that mentions them.
 func (v *Viewer) heardAlarms(ranks []int64) (RankedAlarms, error) {
 	def, _, known := v.Policy.Kind(records.KindAlarm)
 	if !known {
@@ -279,7 +281,12 @@ func (v *Viewer) heardAlarms(ranks []int64) (RankedAlarms, error) {
 	tenants := slices.DeleteFunc(v.alarmTenants(), func(tenant string) bool {
 		return !v.hears(def, &domain.Record{Custodian: tenant, Holder: tenant})
 	})
-	return v.rankedAlarms(tenants, ranks, mostAlarms, nil)
+	ranked, err := v.rankedAlarms(tenants, ranks, mostAlarms, nil)
+	heard := func(r *domain.Record) bool { return v.hears(def, r) }
+	if slices.ContainsFunc(ranked.First, func(r *domain.Record) bool { return !heard(r) }) {
+		return v.rankedAlarms(tenants, ranks, mostAlarms, heard)
+	}
+	return ranked, err
 }
 
 func (v *Viewer) hears(def *domain.Definition, r *domain.Record) bool {

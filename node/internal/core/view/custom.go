@@ -9,7 +9,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/api"
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/core/lookup"
-	"github.com/fengqiao/fengqiao/node/internal/core/policy"
+	"github.com/fengqiao/fengqiao/node/internal/core/protection"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
 	"github.com/fengqiao/fengqiao/node/internal/lib/seal"
 )
@@ -40,29 +40,18 @@ func (v *Viewer) EntryTitle(def *domain.Definition, e *domain.Entry) string {
 	return v.StepTitle(def, e.Step)
 }
 
-// customText returns a decrypted text of a custom entry as the viewer may read it.
-func (v *Viewer) customText(def *domain.Definition, r *domain.Record, f envelope.SealedField, text string) (string, error) {
-	e := cmp.Or(lookup.EntryWith(r, f), &domain.Entry{})
+// readsCustom reports whether the viewer gets a text of a custom entry at all.
+func (v *Viewer) readsCustom(def *domain.Definition, r *domain.Record, f envelope.SealedField) bool {
+	e := cmp.Or(protection.EntryWith(r, f), &domain.Entry{})
 	if at := slices.IndexFunc(r.Late, func(l domain.LateStep) bool { return l.Op == e.Op }); at >= 0 {
 		e = new(r.Late[at].Entry(def))
 	}
 	field := v.CustomField(e, f.Path)
-	if v.Caller.User.IsZero() && field != nil {
-		return text, nil
+	if v.Caller.User.IsZero() || field != nil && field.Sensitivity != domain.SenseIdentity {
+		return field != nil
 	}
-	// An entry may also speak of the reporter of a duplicate.
-	knowsReporters := policy.KeepsReporter(v.Caller, r) || !v.Policy.WithholdsReporter(v.Caller, r) && len(records.Duplicates(r)) == 0
-	switch {
-	case field == nil || field.Sensitivity == domain.SenseIdentity:
-		if v.Caller.User.IsZero() || !knowsReporters || v.See(def, r).Sight < domain.FullSight(def) {
-			return "", nil
-		}
-	case !knowsReporters && e.Actor.User.IsZero(): // The box may have relayed the reporter's words.
-		return "", nil
-	case v.Policy.WithholdsReporter(v.Caller, r):
-		return v.Box.Lookup.ReplaceReporter(r, text)
-	}
-	return text, nil
+	a := v.Access(r) // An entry may also speak of the reporter of a duplicate, whom the author of this report need not know.
+	return a.Reporter && a.Words && v.See(def, r).Sight >= domain.FullSight(def)
 }
 
 // customValues returns the values of a custom entry for the timeline, each with its label. An unknown key is its own label.

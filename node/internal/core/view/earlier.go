@@ -14,7 +14,7 @@ import (
 // It connects two matters only for a viewer who may learn the number on both.
 func (v *Viewer) Earlier(f lookup.Found, path string, most int) (out []api.EarlierMatter, err error) {
 	keys, known := v.Box.Ledger.ID.Keys(v.Box.Ledger.ID.Organisation())
-	if !known || f.Sight < domain.SightTeam || f.Record.Erased || v.withholds(f.Def, f.Record, path) {
+	if !known || f.Sight < domain.SightTeam || f.Record.Erased || !v.Access(f.Record).Reads(f.Record, path) {
 		return nil, nil
 	}
 	number, err := v.Plain(f.Def, f.Record, path)
@@ -34,7 +34,7 @@ func (v *Viewer) Earlier(f lookup.Found, path string, most int) (out []api.Earli
 		}
 		r := other.Record
 		if !visible || r.ID == f.Record.ID || ledger.CameUp(r) > ledger.CameUp(f.Record) || other.Sight < domain.SightTeam ||
-			v.Policy.WithholdsReporter(v.Caller, r) {
+			!v.Access(r).Reporter {
 			continue
 		}
 		out = append(out, api.EarlierMatter{ID: r.ID.String(), Title: v.linked(other.Def, r),

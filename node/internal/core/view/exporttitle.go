@@ -14,7 +14,7 @@ import (
 // worded itself. The desk's wording of a withheld report replaces the title, which may have been cut from the reporter's words.
 func ExportTitle(v *Viewer, f lookup.Found, title string) (none released.Text[released.Export], err error) {
 	const longest = 60
-	wording, err := v.Box.Lookup.WordingOf(f.Record)
+	wording, err := v.Box.Protection.WordingOf(f.Record)
 	if err != nil {
 		return none, err
 	}

@@ -7,6 +7,7 @@ import (
 	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/core/policy"
+	"github.com/fengqiao/fengqiao/node/internal/core/protection"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
 	"github.com/fengqiao/fengqiao/node/internal/lib/errs"
 )
@@ -29,14 +30,32 @@ func (v *Viewer) Open(r *domain.Record, f envelope.SealedField) (string, error) 
 	if !known {
 		return "", errs.ErrUnknownKind
 	}
-	readable := v.withoutReporter
-	if _, isCustom := domain.CustomKey(f.Path); isCustom {
-		readable = v.customText
+	if _, isCustom := domain.CustomKey(f.Path); isCustom && !v.readsCustom(def, r, f) {
+		return "", nil
 	}
-	if text, err = readable(def, r, f, text); err != nil || text == "" {
+	if text, err = v.Box.Protection.Text(v.Caller, def, r, f, text); err != nil || text == "" {
 		return "", err
 	}
 	return v.withoutExcerpts(def, r, f, text)
+}
+
+// Access returns what the viewer may learn of a report.
+func (v *Viewer) Access(r *domain.Record) protection.Access {
+	return v.Box.Protection.AccessOf(v.Caller, r)
+}
+
+// FilesFor returns a record's attachments as they were attached, without those that may show the viewer its reporter.
+func (v *Viewer) FilesFor(r *domain.Record) (out []domain.File, err error) {
+	for _, file := range records.FilesAsAttached(r) {
+		withheld, err := v.Box.Protection.WithholdsFile(v.Caller, r, file)
+		if err != nil {
+			return nil, err
+		}
+		if !withheld {
+			out = append(out, file)
+		}
+	}
+	return out, nil
 }
 
 // NoteRead enters in the audit log that the viewer reads a matter's text outside its page. It refuses who may not read that.
@@ -77,7 +96,7 @@ func (v *Viewer) withoutExcerpts(def *domain.Definition, r *domain.Record, f env
 			return "", errs.ErrErased
 		}
 		if carried && domain.IsResponse(def) && records.IsStory(path) {
-			if text, err = v.storyInResponse(def, r, origin.Record, f, text); err != nil {
+			if text, err = v.Box.Protection.StoryInResponse(v.Caller, def, r, origin.Record, f, text); err != nil {
 				return "", err
 			}
 		}
@@ -92,7 +111,7 @@ func (v *Viewer) withoutExcerpts(def *domain.Definition, r *domain.Record, f env
 		case carried:
 			return instead, nil
 		default: // People repeat the matter's words in titles and reports.
-			if text, err = v.Box.Lookup.ReplaceQuotes(origin.Def, origin.Record, text, instead); err != nil {
+			if text, err = v.Box.Protection.ReplaceQuotes(origin.Def, origin.Record, text, instead); err != nil {
 				return "", err
 			}
 		}

@@ -388,16 +388,16 @@ func (v *Viewer) Fields(f lookup.Found) (map[string]api.Value, error) {
 // Sealed decides on one sealed value: hidden, masked or in full. Full
 // values of persons are read one by one, with a reason (Reveal).
 func (v *Viewer) Sealed(f lookup.Found, field *domain.Field, s envelope.SealedField, r *domain.Record) (*api.Value, error) {
-	switch {
+	switch access := v.Access(f.Record); {
 	case s.Path == domain.FieldAccused && f.Sight >= domain.SightTeam && domain.Accuses(f.Def, r.Bare()):
 		of, err := v.Box.Lookup.AccusedOf(r.Bare())
 		return &api.Value{V: []string(of), Text: v.accusedText(of)}, err
 	case field.Sensitivity == domain.SenseSecret:
 		return nil, nil
-	case field.Type == domain.TypePoint && (f.Sight < domain.SightTeam || v.withholds(f.Def, f.Record, s.Path)):
+	case field.Type == domain.TypePoint && (f.Sight < domain.SightTeam || !access.Reads(f.Record, s.Path)):
 		return nil, nil // the open form, snapped to 100 m, is theirs
-	case v.withholds(f.Def, f.Record, s.Path):
-		return &api.Value{Hidden: true}, nil
+	case !access.Reads(f.Record, s.Path):
+		return &api.Value{Hidden: true, Revealable: access.RingsBack(s.Path) && v.reveals(f, field)}, nil
 	case f.Sight < domain.SightText && field.Sensitivity != domain.SenseIdentity, field.Mask == "" && f.Sight < domain.SightText:
 		return &api.Value{Hidden: true}, nil
 	}
@@ -419,7 +419,7 @@ func (v *Viewer) Sealed(f lookup.Found, field *domain.Field, s envelope.SealedFi
 	if f.Sight < domain.FullSight(f.Def) {
 		text, err = v.MaskParties(f.Record, s.Path, domain.MaskText(text))
 	}
-	return &api.Value{V: text}, err
+	return &api.Value{V: text, Hidden: text == "" && f.Sight >= domain.SightTeam}, err
 }
 
 // maskedValue prefers the sealed masked form; older values are masked now.
@@ -442,7 +442,10 @@ func (v *Viewer) Page(f lookup.Found) (out api.Record, err error) {
 		return out, err
 	}
 	out.DefinitionVersion = r.Definition.Version
-	out.Reporter, out.ReporterName = r.Reporter, v.Policy.Name(r.Reporter)
+	if out.Reporter = r.Reporter; v.Box.Protection.HidesAuthor(v.Caller, r) {
+		out.Reporter = r.Custodian
+	}
+	out.ReporterName = v.Policy.Name(out.Reporter)
 	out.Sight = [...]string{"", "summary", "text", "team"}[f.Sight]
 	out.Version = lookup.Version(r)
 	out.Suspended, out.Aliases = r.Suspended, records.OtherNumbers(r)
@@ -507,7 +510,9 @@ func (v *Viewer) Timeline(f lookup.Found, entries []domain.Entry) ([]api.Timelin
 		if err != nil {
 			return nil, err
 		}
-		out = append(out, t)
+		if withheld := e.Effect == domain.Note && f.Sight >= domain.SightText && t.Note != nil && t.Note.Hidden; !withheld {
+			out = append(out, t) // A blank line would tell somebody that a note is about them.
+		}
 	}
 	return out, nil
 }
@@ -548,6 +553,9 @@ func (v *Viewer) Entry(f lookup.Found, e domain.Entry) (api.TimelineEntry, error
 		From:       v.StateTitle(f.Def, e.From),
 		To:         v.StateTitle(f.Def, e.To),
 		AfterClose: e.After,
+	}
+	if e.Actor.User == f.Record.CreatedBy && v.Box.Protection.HidesAuthor(v.Caller, f.Record) {
+		t.Actor = api.Actor{Name: v.Say("反映人", "The reporter")}
 	}
 	if at := records.Happened(e); at < e.At {
 		t.HappenedAt = at
@@ -862,6 +870,7 @@ func (v *Viewer) files(f lookup.Found) ([]api.File, error) {
 			}
 		}
 		if !slices.Contains(given, file) {
+			item.By = v.Say("反映人", "The reporter")
 			item.Readable, item.Note = false, v.Say("来件的附件由值班室保管，需要时请向值班室要", "The desk keeps this attachment. Ask there if you need it.")
 		} else if f.Sight >= domain.SightText || own {
 			item.Name = v.Box.Files.Name(f.Def, f.Record, file)

@@ -34,7 +34,8 @@ func (b *Views) Reveal(c policy.Caller, id envelope.RecordID, path, reason, addr
 	if !ok || field.Mask == "" {
 		return api.Revealed{}, errs.ErrNotFound
 	}
-	if !v.reveals(found, field) || v.withholds(def, r, path) {
+	access := v.Access(r)
+	if !v.reveals(found, field) || !access.Reads(r, path) && !access.RingsBack(path) {
 		return api.Revealed{}, errs.ErrForbidden
 	}
 	if !b.Ledger.Kinds.Embedded.HasCode(nil, "reveal_reason", reason) {
@@ -57,7 +58,10 @@ func (b *Views) Reveal(c policy.Caller, id envelope.RecordID, path, reason, addr
 	if err != nil {
 		return api.Revealed{}, err
 	}
-	value, err := b.For(c).Open(r, f)
+	value, err := v.Open(r, f)
+	if access.RingsBack(path) {
+		value, err = b.Ledger.Open(r, f)
+	}
 	return api.Revealed{Value: value, Until: time.Now().Add(revealLife).UnixMilli()}, err
 }
 
@@ -102,7 +106,7 @@ func (v *Viewer) openAtOnce(f lookup.Found) (map[string]string, error) {
 	out := map[string]string{}
 	for _, s := range f.Record.Sealed {
 		field, ok := f.Def.FieldAt(s.Path)
-		if !ok || s.Part != seal.Full || !slices.Contains(maskedAtOnce, field.Mask) || v.withholds(f.Def, f.Record, s.Path) {
+		if !ok || s.Part != seal.Full || !slices.Contains(maskedAtOnce, field.Mask) || !v.Access(f.Record).Reads(f.Record, s.Path) {
 			continue
 		}
 		text, err := v.OpenOrErased(f.Record, s)

@@ -7,12 +7,9 @@ import (
 	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/node/api"
 	"github.com/fengqiao/fengqiao/node/domain"
-	"github.com/fengqiao/fengqiao/node/internal/core/ledger"
 	"github.com/fengqiao/fengqiao/node/internal/core/lookup"
 	"github.com/fengqiao/fengqiao/node/internal/core/policy"
-	"github.com/fengqiao/fengqiao/node/internal/core/records"
 	"github.com/fengqiao/fengqiao/node/internal/lib/errs"
-	"github.com/fengqiao/fengqiao/node/internal/lib/seal"
 )
 
 // CallerOf returns somebody with the rights that they have now: their own, and those of a shift that they are on.
@@ -28,12 +25,12 @@ func (b *Views) CallerOf(acc *policy.Account) policy.Caller {
 	return c
 }
 
-// placeCry tells somebody who works the desk through the roster where a cry or an emergency is, also if they may not read its
-// matter. Only somebody whom an accusation may be about gets nothing, since the place can tell who made it.
+// placeCry tells whoever runs the desk where a cry or an emergency is and what the danger is, if they may not read that on its
+// matter. Only somebody on shift or of the centre gets it, mentioned or not, and it is logged.
 func (v *Viewer) placeCry(a *api.Alarm, alarm *domain.Record) error {
 	id, err := envelope.ParseRecordID(alarm.Text("source"))
-	if err != nil || !v.Caller.OnShift() || v.Caller.Away || !v.Policy.Runs(v.Caller, alarm.Custodian) ||
-		a.Reason != records.ReasonDanger && a.Reason != records.UrgencyEmergency {
+	onShift := v.Caller.OnShift() || a.Recused && policy.HasRole(v.Caller.Grants, domain.RoleDutyOfficer)
+	if err != nil || !onShift || v.Caller.Away || !v.Policy.Runs(v.Caller, alarm.Custodian) || !policy.CallsForHelp(alarm) {
 		return nil
 	}
 	r, err := v.Box.Ledger.Record(id)
@@ -47,26 +44,15 @@ func (v *Viewer) placeCry(a *api.Alarm, alarm *domain.Record) error {
 	if !known {
 		return nil
 	}
-	if domain.Accuses(def, r) && a.Record == "" {
-		mentions, err := v.Box.Ledger.MentionsOf(def, r)
-		if err != nil || mentions(v.Caller.User.String()) || r.Has(domain.FieldAccused) {
-			return nil // In doubt it is about them. Once the desk has said who is accused, it has taken the matter up.
-		}
-	}
-	a.PlaceName = v.Policy.Name(r.Text(domain.FieldVillage))
-	sealed, has := r.SealedAt(lookup.FieldPlace, seal.Full)
-	if !has {
+	if err := v.noteAtOnce(lookup.WithoutSight(def, r)); errors.Is(err, errs.ErrFull) { // What cannot be logged is not shown.
 		return nil
+	} else if err != nil {
+		return err
 	}
-	place, err := v.Box.Ledger.Open(r, sealed)
-	if err == nil {
-		err = v.noteAtOnce(lookup.WithoutSight(def, r))
-	}
-	if ledger.Unreadable(err) || errors.Is(err, errs.ErrFull) { // What cannot be noted in the audit is not shown.
-		return nil
-	}
-	if err == nil {
-		a.PlaceName = strings.TrimSpace(a.PlaceName + " " + strings.TrimPrefix(place, a.PlaceName))
+	place, danger, err := v.Box.Protection.Scene(v.Caller, def, r)
+	village := v.Policy.Name(r.Text(domain.FieldVillage))
+	if a.PlaceName = strings.TrimSpace(village + " " + strings.TrimPrefix(place, village)); a.Record == "" {
+		a.Matter = strings.TrimSpace(danger + " " + a.Matter)
 	}
 	return err
 }

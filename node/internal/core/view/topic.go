@@ -12,7 +12,7 @@ func (v *Viewer) Topic(f lookup.Found) (string, error) {
 		return "", nil
 	}
 	topics, err := v.Box.Lookup.TopicsOf(f.Def, f.Record)
-	if topics.Own != topics.Public && (f.Sight < domain.SightText || v.Caller.Away || v.Policy.WithholdsReporter(v.Caller, f.Record)) {
+	if topics.Own != topics.Public && (f.Sight < domain.SightText || v.Caller.Away || !v.Access(f.Record).ReadsWords()) {
 		return topics.Public, err
 	}
 	return topics.Own, err

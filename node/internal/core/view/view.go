@@ -14,6 +14,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/core/ledger"
 	"github.com/fengqiao/fengqiao/node/internal/core/lookup"
 	"github.com/fengqiao/fengqiao/node/internal/core/matter"
+	"github.com/fengqiao/fengqiao/node/internal/core/protection"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
 	"github.com/fengqiao/fengqiao/node/internal/core/route"
 	"github.com/fengqiao/fengqiao/node/internal/core/sessions"
@@ -22,11 +23,12 @@ import (
 
 // Views are what the box shows.
 type Views struct {
-	Ledger  *ledger.Ledger
-	Lookup  *lookup.Lookup
-	Custody *custody.Custody
-	Files   *files.Files
-	Matters *matter.Matters
+	Ledger     *ledger.Ledger
+	Lookup     *lookup.Lookup
+	Custody    *custody.Custody
+	Files      *files.Files
+	Protection *protection.Rules
+	Matters    *matter.Matters
 
 	HeardOf   atomic.Pointer[HeardOf]
 	Listeners sessions.Listeners
@@ -49,7 +51,7 @@ type Views struct {
 
 // New registers the hooks and jobs of the views.
 func New(l *ledger.Ledger, find *lookup.Lookup, keys *custody.Custody, attachments *files.Files, m *matter.Matters) *Views {
-	b := &Views{Ledger: l, Lookup: find, Custody: keys, Files: attachments, Matters: m, Tally: tally.New(m), Shared: countywide.New(l)}
+	b := &Views{Ledger: l, Lookup: find, Custody: keys, Files: attachments, Protection: attachments.Protection, Matters: m, Tally: tally.New(m), Shared: countywide.New(l)}
 	b.ViewHooks.Kinds = map[string]KindRules{}
 	b.ViewHooks.Slots = map[any]any{}
 	b.prepare()

@@ -65,8 +65,8 @@ func (s *service) check(v *view.Viewer, m *situation) (*api.ActionAnswer, error)
 	if err == nil && occasion != outward.Reply {
 		text, err = s.withoutPeople(m, text, m.shares())
 	}
-	if err == nil && v.Policy.WithholdsReporter(v.Caller, m.r) {
-		text, err = s.app.Records.WithoutReporter(m.r, text)
+	if err == nil && !v.Access(m.r).Contact {
+		text, err = s.app.Records.Protection.WithoutReporter(m.r, text)
 	}
 	check := m.answer(v, occasion, template{text: text})
 	check.Alone = true

@@ -144,7 +144,7 @@ func (s *service) waitingWords(m *situation) (string, error) {
 func (s *service) withoutPeople(m *situation, text string, shared bool) (_ string, err error) {
 	for _, r := range m.related {
 		if def, known := s.app.Node.Policy().Definition(r.Definition); known && shared {
-			if text, err = s.app.Records.Anonymise(def, r, text, "当事人", func(string) bool { return true }); err != nil {
+			if text, err = s.app.Records.Protection.Anonymise(def, r, text, "当事人", func(string) bool { return true }); err != nil {
 				return "", err
 			}
 		}

@@ -99,7 +99,7 @@ func (s *service) proposal(v *view.Viewer, m *situation) (text string, err error
 	field := cmp.Or(ending.from, outward.ResultField(def))
 	values, err := s.app.Records.Show(v, r).Values(field)
 	if text = records.Text(values[field]); err == nil && r != m.r {
-		text, err = s.app.Records.Anonymise(def, r, text, "当事人", func(string) bool { return true })
+		text, err = s.app.Records.Protection.Anonymise(def, r, text, "当事人", func(string) bool { return true })
 	}
 	return cmp.Or(outward.Outcome(def, m.told.Ending.To), ending.text+text), err
 }

@@ -275,7 +275,7 @@ func (a *arrival) answer() task.Answer {
 		Name: integration.Plain(a.Name, longestName), Text: integration.Plain(a.Text, longestText)}
 }
 
-// answerTask enters what somebody sent through a task's link. Pictures follow the words, also into a held event.
+// answerTask enters what somebody sent through a task's link.
 func (b *Citizens) answerTask(ctx context.Context, r *domain.Record, a *arrival) error {
 	l, err := b.linkFor(r, a)
 	if err != nil {
@@ -287,12 +287,6 @@ func (b *Citizens) answerTask(ctx context.Context, r *domain.Record, a *arrival)
 	}
 	if _, err := task.Enter(ctx, b.app, r, in); err != nil {
 		return refusedAsNotYet(err)
-	}
-	switch held, err := task.HeldPart(b.app, r, in); {
-	case err != nil:
-		return err
-	case held != nil:
-		return b.attach(ctx, held.ID, a)
 	}
 	for i := range a.Files {
 		if in.Act == task.Done { // Pages show such a picture as taken after the work.

@@ -62,7 +62,7 @@ func (b *conversations) phones(v *view.Viewer, f lookup.Found) (out []api.Matter
 		unit("helper", helper.Organisation)
 	}
 	if !restricted {
-		if !slices.Contains(view.OwnOrganisations(v.Caller), r.Reporter) {
+		if !slices.Contains(view.OwnOrganisations(v.Caller), r.Reporter) && !v.Access(r).Mentioned {
 			person("reporter", r.CreatedBy)
 		}
 		unit("village", r.Text(domain.FieldVillage))

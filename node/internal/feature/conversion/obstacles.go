@@ -78,7 +78,7 @@ func (s *service) obstacle(p *policy.Policy, d *matter.Draft, r *domain.Record, 
 	if err := s.refuseAccusation(p, r); err != nil {
 		return err
 	}
-	if p.WithholdsReporter(d.Caller, r) {
+	if !s.app.Records.Protection.AccessOf(d.Caller, r).Contact {
 		return errs.Wrong("", "reporter_withheld", "反映人的姓名和电话由值班室保管，请值班室转办，或先提供给您",
 			"The desk keeps the reporter's name and telephone. Ask the desk to convert the matter, or to release them first.")
 	}

@@ -12,6 +12,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/core/marks"
 	"github.com/fengqiao/fengqiao/node/internal/core/matter"
 	"github.com/fengqiao/fengqiao/node/internal/core/policy"
+	"github.com/fengqiao/fengqiao/node/internal/core/protection"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
 	"github.com/fengqiao/fengqiao/node/internal/core/view"
 	"github.com/fengqiao/fengqiao/node/internal/lib/errs"
@@ -44,7 +45,8 @@ func (s *service) maySplit(c policy.Caller, def *domain.Definition, r *domain.Re
 	})
 	return def.ID == records.KindEvent && atDesk && !isPart && records.IsOpen(def, r) && !intake.Over(def, r.State) && !r.Refused &&
 		!domain.Accuses(def, r) && r.Text("source") != records.SourceSensor && len(records.Parts(r)) < mostParts &&
-		s.app.Node.HoldsSeat(r.Custodian) && lookup.See(p, c.Subject, def, r).Sight == domain.SightTeam
+		s.app.Node.HoldsSeat(r.Custodian) && lookup.See(p, c.Subject, def, r).Sight == domain.SightTeam &&
+		s.app.Records.Protection.AccessOf(c, r).Reporter
 }
 
 func (s *service) split(c policy.Caller, def *domain.Definition, r *domain.Record, in matter.Input) ([]*matter.Draft, error) {
@@ -72,15 +74,13 @@ func (s *service) split(c policy.Caller, def *domain.Definition, r *domain.Recor
 	if err != nil {
 		return nil, err
 	}
-	drafts := []*matter.Draft{tie, part}
-	if records.FromOutside(r) { // The desk has written the demand for the unit, as the form says.
-		wording, err := s.app.Commands.DraftAfter(policy.AsKeeper(c, r), part, records.StepNote, matter.Input{Note: wordingOfPart(in)})
-		if err != nil {
-			return nil, err
-		}
-		wording.Open = marks.Wording.Values()
-		drafts = append(drafts, wording)
+	// The desk has written the demand for the unit, as the form says.
+	wording, err := s.app.Commands.DraftAfter(protection.AsDesk(c, r), part, records.StepNote, matter.Input{Note: wordingOfPart(in)})
+	if err != nil {
+		return nil, err
 	}
+	wording.Open = marks.Wording.Values()
+	drafts := []*matter.Draft{tie, part, wording}
 	for _, next := range then {
 		d, err := s.app.Commands.DraftAfter(c, part, next.Step, next.Input)
 		if err != nil {
@@ -134,9 +134,7 @@ func (s *service) offerSplit(v *view.Viewer, f lookup.Found, out *api.Record) {
 	a := api.Action{Step: actionSplit, Effect: actionSplit, Title: v.Say("拆分诉求", "Split off a demand"), Initials: "cfsq", Allowed: true,
 		Hint: v.Say("另立一件，带上反映人和村（社区），单独交办、单独计时。群众仍用同一张凭证查询。",
 			"It becomes a matter with the same caller and village, and its own unit and deadlines. The caller keeps one receipt.")}
-	if records.FromOutside(f.Record) {
-		a.Hint += v.Say("承办单位看得到这里写的诉求和地点，请不要写出反映人是谁。", " The unit reads what you write here, so do not say who the caller is.")
-	}
+	a.Hint += v.Say("承办单位看得到这里写的诉求和地点，请不要写出反映人是谁。", " The unit reads what you write here, so do not say who the caller is.")
 	for _, key := range splitInputs {
 		if field, has := f.Def.FieldAt(key); has {
 			input := *field

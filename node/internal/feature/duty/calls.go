@@ -189,11 +189,9 @@ func (b *Duty) tellUnit(
 	if err != nil {
 		return err
 	}
-	words := wordsOf(in.Fields)
-	if records.HasOutsideReporter(lead) { // Its page says that the unit does not learn who called.
-		if words, err = b.app.Records.WithoutReporter(call, words); err != nil {
-			return err
-		}
+	words, err := b.app.Records.Protection.WithoutReporter(call, wordsOf(in.Fields))
+	if err != nil {
+		return err
 	}
 	note := marks.CopiedAddition(call, lead, firstRunes(words, longestCopy))
 	if in.Fields[records.FieldRestricted] == matter.Informed || in.Fields[fieldClass] == classAccusation {

@@ -12,6 +12,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/core/audit"
 	"github.com/fengqiao/fengqiao/node/internal/core/ledger"
 	"github.com/fengqiao/fengqiao/node/internal/core/lookup"
+	"github.com/fengqiao/fengqiao/node/internal/core/protection"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
 	"github.com/fengqiao/fengqiao/node/internal/core/released"
 	"github.com/fengqiao/fengqiao/node/internal/core/route"
@@ -183,7 +184,7 @@ func (v *viewer) maskedPeople(f lookup.Found) (names, phones []exportText, err e
 	if f.Sight < domain.SightTeam {
 		return nil, nil, nil
 	}
-	hidden := v.view.Policy.WithholdsReporter(v.view.Caller, f.Record)
+	hidden := !v.view.Access(f.Record).Reporter
 	for _, s := range f.Record.Sealed {
 		field, ok := f.Def.FieldAt(s.Path)
 		if !ok || s.Part != seal.Full || field.Sensitivity == domain.SenseSecret ||
@@ -201,7 +202,7 @@ func (v *viewer) maskedPeople(f lookup.Found) (names, phones []exportText, err e
 			list = &names
 		}
 		onPaper := strings.HasPrefix(s.Path, "documents/") // The papers also name staff and witnesses.
-		if !onPaper && (!hidden || !lookup.IdentifiesReporter(f.Def, f.Record, s.Path)) {
+		if !onPaper && (!hidden || !protection.Identifies(f.Record, s.Path)) {
 			*list = append(*list, released.Masked[released.Export](field.Mask, value))
 		}
 	}

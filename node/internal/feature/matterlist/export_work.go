@@ -10,6 +10,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/core/agreements"
 	"github.com/fengqiao/fengqiao/node/internal/core/lookup"
+	"github.com/fengqiao/fengqiao/node/internal/core/protection"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
 	"github.com/fengqiao/fengqiao/node/internal/core/released"
 	"github.com/fengqiao/fengqiao/node/internal/core/view"
@@ -68,7 +69,7 @@ func (v *viewer) checkedResult(f, worked lookup.Found, result records.Result) (e
 	if err == nil {
 		words, err = view.WithoutPeople(v.view, words, f.Record, worked.Record)
 	}
-	return released.Confirmed[released.Export](lookup.HideNumbers(words)), err
+	return released.Confirmed[released.Export](protection.HideNumbers(words)), err
 }
 
 // workedOn returns the matter that took the place of f if the viewer may read it, and otherwise f.

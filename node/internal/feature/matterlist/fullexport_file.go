@@ -15,6 +15,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/core/ledger"
 	"github.com/fengqiao/fengqiao/node/internal/core/lookup"
 	"github.com/fengqiao/fengqiao/node/internal/core/policy"
+	"github.com/fengqiao/fengqiao/node/internal/core/protection"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
 	"github.com/fengqiao/fengqiao/node/internal/core/route"
 	"github.com/fengqiao/fengqiao/node/internal/core/view"
@@ -160,11 +161,11 @@ func (v *viewer) addWords(cells []sheet.Cell, f lookup.Found, row api.RecordRow)
 		}
 	}
 	for cell, text := range words {
-		if v.view.Policy.WithholdsReporter(v.view.Caller, f.Record) { // The words may name the reporter.
+		if !v.view.Access(f.Record).Reporter { // The words may name the reporter.
 			if text, err = view.WithoutPeople(v.view, text, f.Record); err != nil {
 				return err
 			}
-			text = lookup.HideNumbers(text)
+			text = protection.HideNumbers(text)
 		}
 		cells[cell].Text = text
 	}
@@ -187,12 +188,12 @@ func (people exportedPeople) column(mask domain.Mask) string {
 }
 
 func (v *viewer) peopleInFull(f lookup.Found) (people exportedPeople, place string, err error) {
-	hidden := v.view.Policy.WithholdsReporter(v.view.Caller, f.Record)
+	hidden := !v.view.Access(f.Record).Reporter
 	byPerson := map[string]map[domain.Mask]string{}
 	for _, s := range f.Record.Sealed {
 		field, ok := f.Def.FieldAt(s.Path)
 		if !ok || s.Part != seal.Full || field.Sensitivity == domain.SenseSecret || field.Mask == "" || field.Mask == domain.MaskAccount ||
-			strings.HasPrefix(s.Path, "documents/") || hidden && lookup.IdentifiesReporter(f.Def, f.Record, s.Path) {
+			strings.HasPrefix(s.Path, "documents/") || hidden && protection.Identifies(f.Record, s.Path) {
 			continue
 		}
 		value, err := v.view.Open(f.Record, s)

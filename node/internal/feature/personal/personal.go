@@ -88,6 +88,7 @@ type request struct {
 }
 
 func (s *service) open(c policy.Caller, id envelope.RecordID) (*request, error) {
+	c.AnswersDataRequest = true
 	q := &request{service: s, view: s.app.Views.For(c), lang: c.Lang}
 	q.view.Lang = "zh"
 	var err error

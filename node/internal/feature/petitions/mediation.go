@@ -15,7 +15,6 @@ import (
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/app"
 	"github.com/fengqiao/fengqiao/node/internal/core/lookup"
-	"github.com/fengqiao/fengqiao/node/internal/core/marks"
 	"github.com/fengqiao/fengqiao/node/internal/core/matter"
 	"github.com/fengqiao/fengqiao/node/internal/core/policy"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
@@ -171,15 +170,7 @@ func (b *petitions) openCase(c policy.Caller, d *matter.Draft, r *domain.Record)
 	d.Values.Open[domain.InRecord] = id.String()
 	opened.Open = map[string]any{domain.InRecord: r.ID.String(), domain.InRelation: records.RelationConvertedFrom,
 		domain.InTo: p.Receiver(r.Custodian, committee)}
-	if !records.FromOutside(r) {
-		return []*matter.Draft{opened}, nil
-	}
-	release, err := b.app.Commands.DraftStep(c, r.ID, records.StepNote, "", matter.Input{Note: "经信访人同意，姓名和电话已提供给" + p.Name(committee)})
-	if err != nil {
-		return nil, err
-	}
-	release.Open = marks.Released.With(map[string]any{domain.InTargets: []string{committee}})
-	return []*matter.Draft{opened, release}, nil
+	return []*matter.Draft{opened}, nil
 }
 
 // mostApplicants leaves room for the respondent among the parties of a case.

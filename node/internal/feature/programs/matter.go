@@ -130,11 +130,11 @@ func (rd reader) addTexts(m *Matter, def *domain.Definition, r *domain.Record, t
 		return err
 	}
 	// Before staff accept a matter, its author reads what nobody has changed. What an outsider wrote is for no other key.
-	outsider := records.HasOutsideReporter(r) || def.ID != records.KindEvent && r.Steps[0].Step == integration.StepTakeIn
+	outsider := records.FromOutside(r) || def.ID != records.KindEvent && r.Steps[0].Step == integration.StepTakeIn
 	readsAsEntered := own && !isChanged(def, r) || accepted && (own || !outsider)
 	if readsAsEntered {
 		m.Title, m.Content, m.ExternalNumber = texts["title"].String(), texts["content"].String(), texts["outer_number"].String()
-	} else if wording, err := rd.app.Records.WordingOf(r); err != nil {
+	} else if wording, err := rd.app.Records.Protection.WordingOf(r); err != nil {
 		return err
 	} else if wording.Note != nil {
 		m.Title, m.Content = wording.Text.FirstLine().Cut(longestTitle).String(), wording.Text.String()
@@ -173,7 +173,7 @@ func (rd reader) resultOf(def *domain.Definition, r *domain.Record, told outward
 		answer, err := outward.Release[released.System](rd.outward, final)
 		return domain.MaskText(answer.String()), err
 	}
-	followed := r.Open["followed"] == true || records.HasOutsideReporter(r)
+	followed := r.Open["followed"] == true || records.FromOutside(r)
 	if result, stands := records.ResultOf(def, r); stands && result.Checked && !followed && marks.AnswerOf(result.Step).State == "" {
 		return internal.String(), nil
 	}

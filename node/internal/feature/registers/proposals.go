@@ -183,7 +183,7 @@ type matched struct {
 
 // textsOf is what people wrote in a matter, for words that tell what it is about.
 func (b *Registers) textsOf(viewer *view.Viewer, def *domain.Definition, r *domain.Record) (map[string]any, error) {
-	if viewer.Policy.WithholdsReporter(viewer.Caller, r) { // A proposal quotes the words that it found.
+	if !viewer.Access(r).ReadsWords() { // A proposal quotes the words that it found.
 		return nil, nil
 	}
 	return b.app.Records.Inspect(r).Values(def.Search.Text...)

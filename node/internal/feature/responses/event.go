@@ -10,6 +10,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/core/marks"
 	"github.com/fengqiao/fengqiao/node/internal/core/matter"
 	"github.com/fengqiao/fengqiao/node/internal/core/policy"
+	"github.com/fengqiao/fengqiao/node/internal/core/protection"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
 	"github.com/fengqiao/fengqiao/node/internal/lib/errs"
 )
@@ -62,10 +63,10 @@ func (b *Responses) carryFacts(
 	if err != nil {
 		return nil, err
 	}
-	if text := records.Text(fields["content"]); text != "" && records.FromOutside(event) {
-		redact := b.app.Records.WithoutReporter
+	if text := records.Text(fields["content"]); text != "" && protection.IsReport(event) {
+		redact := b.app.Records.Protection.WithoutReporter
 		if !event.Has("place") && !response.Has("place") {
-			redact = b.app.Records.RedactButPlace
+			redact = b.app.Records.Protection.RedactButPlace
 		}
 		if fields["content"], err = redact(event, text); err != nil {
 			return nil, err

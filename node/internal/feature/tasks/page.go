@@ -93,7 +93,7 @@ func rewordUnreached(v *view.Viewer, t task.Task, standing string, out *api.Reco
 // offerRewording lets the desk change the words of a message and its page, also where the report is its own.
 func (b *tasks) offerRewording(v *view.Viewer, t task.Task, out *api.Record) error {
 	offered := slices.ContainsFunc(out.Actions, func(a api.Action) bool { return a.Step == matter.StepReword })
-	if offered || t.Private() || !matter.MayWord(v.Policy, v.Caller, t.Def, t.Record) {
+	if offered || t.Private() || !b.app.Records.Protection.MayWord(v.Caller, t.Def, t.Record) {
 		return nil
 	}
 	out.Actions = append(out.Actions, api.Action{Step: matter.StepReword, Effect: matter.StepReword, Allowed: true,

@@ -24,6 +24,18 @@ func In(texts ...string) bool {
 // InNote is In for what staff write about their work, which often tells of harm that is over or was prevented.
 func InNote(text string) bool { return forNotes().says(text) }
 
+// Words returns the phrases by which a text tells of present danger. It leaves out the long ones, which may have a name in them.
+func Words(text string) (words []string) {
+	const longest = 4 // characters
+	text = withoutHarmless(normalise(text))
+	for _, s := range read(text) {
+		if word := text[s.at:s.end]; s.class <= hazard && s.mood == "" && utf8.RuneCountInString(word) <= longest {
+			words = append(words, word)
+		}
+	}
+	return words
+}
+
 func (m model) says(text string) bool {
 	return strings.Contains(text, Declared) || m.rings(passagesOf(text))
 }
@@ -53,7 +65,8 @@ func isLatin(r rune) bool { return r >= 'a' && r <= 'z' || r >= '0' && r <= '9' 
 // sign is a phrase that was found in a text.
 type sign struct {
 	class class
-	at    int    // in bytes
+	at    int // in bytes
+	end   int
 	mood  string // empty if the text states it of the present
 }
 
@@ -88,7 +101,7 @@ func read(text string) (signs []sign) {
 				continue
 			}
 			ends[c] = end
-			s := sign{class: c, at: at}
+			s := sign{class: c, at: at, end: end}
 			switch {
 			case c == supposed:
 				supposedUntil = end + supposedFor

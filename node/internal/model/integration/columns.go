@@ -163,7 +163,7 @@ func (b *Service) AddTexts(values map[string]Text, def *domain.Definition, r *do
 	}
 	for key, text := range texts {
 		if text = domain.MaskText(text); withoutNames && text != "" {
-			if text, err = b.app.Records.Anonymise(def, r, text, "当事人", func(string) bool { return true }); err != nil {
+			if text, err = b.app.Records.Protection.Anonymise(def, r, text, "当事人", func(string) bool { return true }); err != nil {
 				return err
 			}
 		}

@@ -156,15 +156,6 @@ func tellDesk(ctx context.Context, a *app.App, r *domain.Record, in Answer, note
 		For: a.Node.Policy().TenantOf(in.Unit)})
 }
 
-// HeldPart returns the event that the screening made of an answer which accuses somebody, or nil.
-func HeldPart(a *app.App, r *domain.Record, in Answer) (*domain.Record, error) {
-	held, err := a.Intake.HeldFrom(in.Caller(PartStep), r.ID, in.Text)
-	if held != nil || err != nil {
-		return held, err
-	}
-	return a.Intake.HeldFrom(in.Caller(PartNote), r.ID, in.Words())
-}
-
 // meant returns the step that an entry stands for: its own, or that of an answer which is only a note.
 func meant(e domain.Entry) string {
 	if domain.IsUnitAnswer(e.Actor) && e.Effect == domain.Note {

@@ -7,8 +7,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/app"
 	"github.com/fengqiao/fengqiao/node/internal/core/ledger"
-	"github.com/fengqiao/fengqiao/node/internal/core/lookup"
-	"github.com/fengqiao/fengqiao/node/internal/core/policy"
+	"github.com/fengqiao/fengqiao/node/internal/core/protection"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
 	"github.com/fengqiao/fengqiao/node/internal/core/released"
 	"github.com/fengqiao/fengqiao/node/internal/lib/errs"
@@ -57,22 +56,22 @@ type words struct{ what, place, remark string }
 // deskWords returns what the desk wrote for the unit, or read and sent to it.
 func deskWords(a *app.App, t Task) (said words, err error) {
 	r := t.Record
-	wording, err := a.Records.WordingOf(r)
+	wording, err := a.Records.Protection.WordingOf(r)
 	if said.what = wording.Text.String(); err != nil || t.Def.ID != records.KindEvent {
 		return said, err
 	}
 	text := a.Records.Carry(r, Chats.Of(a))
-	if note := records.FullValue(t.Work.Sealed, domain.InNote); note != nil && t.Redo() && policy.ActsAsKeeper(t.Work.Actor, r) {
+	if note := records.FullValue(t.Work.Sealed, domain.InNote); note != nil && t.Redo() && protection.ByDesk(t.Work.Actor, r) {
 		if said.remark, err = text.Field(*note); err != nil && !ledger.Unreadable(err) {
 			return said, err
 		}
 	}
-	if said.what != "" || records.HasOutsideReporter(r) {
+	if said.what != "" || protection.IsReport(r) {
 		return said, nil
 	}
-	values, err := text.Values(domain.FieldTitle, "content", lookup.FieldPlace)
+	values, err := text.Values(domain.FieldTitle, "content", protection.FieldPlace)
 	title, content := records.Text(values[domain.FieldTitle]), records.Text(values["content"])
-	if said.what, said.place = content, records.Text(values[lookup.FieldPlace]); !strings.Contains(content, strings.TrimSuffix(title, "…")) {
+	if said.what, said.place = content, records.Text(values[protection.FieldPlace]); !strings.Contains(content, strings.TrimSuffix(title, "…")) {
 		said.what = strings.TrimSpace(title + "\n" + content)
 	}
 	return said, err
@@ -83,13 +82,13 @@ func withoutCallers(a *app.App, r *domain.Record, text string) (Text, error) {
 	for _, id := range records.Duplicates(r) {
 		duplicate, err := a.Records.Record(id)
 		if err == nil {
-			text, err = a.Records.Redact(duplicate, text)
+			text, err = a.Records.Protection.Redact(duplicate, text)
 		}
 		if err != nil && !errors.Is(err, errs.ErrNotFound) {
 			return Text{}, err
 		}
 	}
-	text, err := a.Records.Redact(r, text)
+	text, err := a.Records.Protection.Redact(r, text)
 	return released.Confirmed[released.Message](text), err
 }
 

@@ -12,13 +12,12 @@ const (
 	callerName  = "reporter_name"
 )
 
-// knownCaller finds what earlier matters, newest first, say of the owner of a draft's telephone. It passes over restricted matters
-// and withheld reporters, because the new matter would show the name to its unit.
+// knownCaller finds what earlier matters, newest first, say of the owner of a draft's telephone. It passes over restricted matters.
 func (v *viewer) knownCaller(fields map[string]any, earlier []lookup.Found) (known *api.KnownCaller, err error) {
 	phone := domain.NormalNumber(records.Text(fields[callerPhone]))
 	for _, f := range earlier {
 		r := f.Record
-		if phone == "" || domain.Restricted(f.Def, r) || records.FromOutside(r) || domain.ProtectionOf(r).Source != nil {
+		if phone == "" || domain.Restricted(f.Def, r) {
 			continue
 		}
 		theirs, err := v.textAt(r, []string{callerPhone})

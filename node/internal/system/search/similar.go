@@ -151,7 +151,7 @@ func (b *Search) Duplicates(ctx context.Context, c policy.Caller, id envelope.Re
 	if err != nil || f.Sight < domain.SightText || r.Merged() || r.State == domain.StateConverted {
 		return out, err
 	}
-	if v.Policy.WithholdsReporter(c, r) { // Other matters with the same person or words would tell who it is.
+	if !v.Access(r).Reporter { // Other matters with the same person or words would tell who it is.
 		return out, nil
 	}
 	fields, err := b.Lookup.PlainValues(r,
@@ -200,7 +200,7 @@ func (v *viewer) samePersons(def *domain.Definition, fields map[string]any, self
 			if err != nil {
 				return nil, err
 			}
-			if ok && !seen[h.ID] && f.Sight >= domain.SightTeam && h.ID.String() != self && !v.Policy.WithholdsReporter(v.Caller, f.Record) {
+			if ok && !seen[h.ID] && f.Sight >= domain.SightTeam && h.ID.String() != self && v.Access(f.Record).Reporter {
 				seen[h.ID] = true
 				out = append(out, f)
 			}

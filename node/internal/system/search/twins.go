@@ -25,7 +25,7 @@ func (v *viewer) isHiddenTwin(r *domain.Record) bool {
 		return false
 	}
 	sight := v.See(def, r).Sight
-	if sight == domain.SightTeam || sight >= domain.SightText && v.Policy.WithholdsReporter(v.Caller, r) {
+	if sight == domain.SightTeam || sight >= domain.SightText && !v.Access(r).Reporter {
 		return false // In the second case the match would name the author of a text that the viewer reads.
 	}
 	return slices.ContainsFunc(v.Caller.Actors(), func(a envelope.Actor) bool {

@@ -1,0 +1,98 @@
+package protection
+
+import (
+	"errors"
+	"slices"
+
+	"github.com/fengqiao/fengqiao/cluster/envelope"
+	"github.com/fengqiao/fengqiao/node/domain"
+	"github.com/fengqiao/fengqiao/node/internal/core/policy"
+	"github.com/fengqiao/fengqiao/node/internal/core/records"
+	"github.com/fengqiao/fengqiao/node/internal/lib/errs"
+)
+
+// Bars reports whether a grant gives its holder nothing of a report that mentions them, or of an alarm about it. That holds until
+// the desk sends it to them. In an emergency only a full name keeps the desk out: 老王落水了 must not stop a clerk called 王.
+// An accusation has its named readers instead.
+func (b *Rules) Bars(user envelope.RecordID, g domain.Grant, def *domain.Definition, r *domain.Record) bool {
+	if def.ID == records.KindAlarm {
+		return b.barsAlarm(user, g, r)
+	}
+	p := b.ledger.Policy.Load()
+	if !IsReport(r) || p.Accounts[user] == nil || user == firstReport(r).CreatedBy || domain.Accuses(def, r) ||
+		!involves(p, r, p.Accounts[user].Tenant) {
+		return false
+	}
+	how := b.howMentioned(r, user)
+	if how == nobody || wasSent(p, r, envelope.Actor{User: user, Organisation: g.Organisation, Role: g.Role}) {
+		return false
+	}
+	return how == fullName || !isDesk(g.Role, r) || !records.Runs(def, r) && !b.cries(r)
+}
+
+func (b *Rules) barsAlarm(user envelope.RecordID, g domain.Grant, alarm *domain.Record) bool {
+	id, err := envelope.ParseRecordID(alarm.Text("source"))
+	if err != nil {
+		return false // It is about no matter.
+	}
+	r, err := b.ledger.Record(id)
+	if err != nil {
+		return !errors.Is(err, errs.ErrNotFound)
+	}
+	def, known := b.ledger.Policy.Load().Definition(r.Definition)
+	return known && def.ID != records.KindAlarm && (b.Bars(user, g, def, r) || b.isAccused(user, def, r))
+}
+
+// isAccused reports whether an accusation is about somebody, or may be while nobody has said whom it accuses. In doubt it is.
+func (b *Rules) isAccused(user envelope.RecordID, def *domain.Definition, r *domain.Record) bool {
+	if !domain.Accuses(def, r) || policy.Knows(def, r, user) {
+		return false
+	}
+	accused, err := b.lookup.AccusedOf(r)
+	if err != nil || len(accused) > 0 {
+		return err != nil || accused.Involves(b.ledger.Policy.Load(), r, user.String())
+	}
+	mayAccuse, err := b.ReportMayAccuse(r)
+	return err != nil || mayAccuse(user.String())
+}
+
+// involves reports whether a tenant has a matter, had it, is offered it, or works on it.
+func involves(p *policy.Policy, r *domain.Record, tenant string) bool {
+	return tenant == r.Custodian || tenant == p.TenantOf(r.Holder) || slices.Contains(r.Houses(p), tenant)
+}
+
+// recipients returns the offices and accounts that were given a matter or told of it.
+func recipients(r *domain.Record) []string {
+	all := slices.Concat([]string{r.Holder}, r.List(domain.FieldAssigned), r.List(domain.FieldResponsible))
+	for _, e := range records.StandingSteps(r) {
+		all = append(all, e.Target)
+	}
+	for _, help := range r.Assists {
+		all = append(all, help.Organisation)
+	}
+	for _, told := range r.Copies {
+		all = append(all, told.Target)
+	}
+	return slices.DeleteFunc(all, func(target string) bool { return target == "" || target == r.Custodian })
+}
+
+func wasSent(p *policy.Policy, r *domain.Record, a envelope.Actor) bool {
+	return slices.ContainsFunc(recipients(r), func(target string) bool { return isAddressed(p, r, a, target) })
+}
+
+// isAddressed reports whether what goes to an office or an account is for an actor. The custodian's own office is no addressee.
+func isAddressed(p *policy.Policy, r *domain.Record, a envelope.Actor, target string) bool {
+	return target == a.User.String() || domain.IsOffice(p, a, target) ||
+		domain.Within(p, target, a.Organisation) && !domain.Within(p, r.Custodian, a.Organisation)
+}
+
+// cries reports whether an alarm of danger stands over a matter or one of its duplicates. One that cannot be read opens nothing.
+func (b *Rules) cries(r *domain.Record) bool {
+	about := append(records.Duplicates(r), r.ID)
+	for alarm, err := range b.lookup.Alarms([]string{r.Custodian}, "", records.RankCry) {
+		if err == nil && slices.ContainsFunc(about, func(id envelope.RecordID) bool { return id.String() == alarm.Text("source") }) {
+			return true
+		}
+	}
+	return false
+}

@@ -1,0 +1,40 @@
+package deidentify
+
+import (
+	"slices"
+	"strings"
+)
+
+// People returns the words of a text that seem to be people's names.
+func People(text string) (names []string) {
+	original := []rune(text)
+	for _, t := range loadLexicon().segment(folded(text)) {
+		if name := string(original[t.from:t.to]); t.name && t.to-t.from > 1 && !slices.Contains(names, name) {
+			names = append(names, name)
+		}
+	}
+	return names
+}
+
+// IsUsedAsName reports whether a given name, which stands between two bytes of a text, speaks of a person there.
+// It does not in 建国路, in 周建国, or in 建设新农村.
+func IsUsedAsName(text string, from, to int) bool {
+	const around = 8 // characters that are read on each side
+	l, before, word, after := loadLexicon(), folded(text[:from]), folded(text[from:to]), folded(text[to:])
+	before, after = before[max(0, len(before)-around):], after[:min(len(after), around)]
+	follows := func(words string) bool {
+		return slices.ContainsFunc(strings.Fields(words), func(w string) bool { return strings.HasPrefix(string(after), w) })
+	}
+	if follows("路 街 巷 弄 村 桥 小区 小学 超市 饭店 公司") {
+		return false
+	}
+	for _, t := range l.segment(slices.Concat(before, word, after)) {
+		if t.from < len(before) && t.to > len(before) && (t.to >= len(before)+len(word) || !t.name) {
+			return false // It begins inside another name or word.
+		}
+		if t.from == len(before) && t.to == len(before)+len(word) && t.name {
+			return true
+		}
+	}
+	return !l.everyday(word) || l.starting("titles", after) > 0 || follows("哥 姐 叔 伯 婶 嫂 说 把 他 她")
+}
