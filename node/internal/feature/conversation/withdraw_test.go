@@ -166,7 +166,7 @@ func TestTheAccusedWithdrawsNothing(t *testing.T) {
 	fixture.Must(t, err)
 	r = b.MustRecord(r.ID)
 	def, _ := b.Ledger.Policy.Load().Definition(r.Definition)
-	mentions, err := b.Ledger.MentionsOf(def, r)
+	mentions, err := b.Views.Protection.ReportMayAccuse(r)
 	if fixture.Must(t, err); !mentions(b.UserID("leader")) || !errors.Is(withdraw(b, "leader", r, photo), errs.ErrForbidden) {
 		t.Error("withdrawn words no longer count against the accused")
 	}
