@@ -924,3 +924,22 @@ func TestDuplicateThatWasJustAmended(t *testing.T) {
 		t.Errorf("%+v, %v", list.Items, err)
 	}
 }
+
+func TestTheDirectorFindsADisputeByAPartysName(t *testing.T) {
+	t.Parallel()
+	b := newCountyBox(t, townA)
+	clerk := b.person(t, "zhuren", domain.Grant{Role: domain.RoleDutyOfficer, Organisation: townA})
+	_, err := b.Box.Create(t.Context(), b.Box.Technician(), "mediation", "import", service.Input{Fields: map[string]any{"title": "排水纠纷",
+		"type": "0201", "source": "application", "committee": townA, "parties/0/name": "南宫小雨", "parties/0/role": "applicant"}})
+	fixture.Must(t, err)
+	hits := func() []api.SearchHit {
+		return searchAt(t, b.Box, clerk, service.SearchQuery{Text: "南宫小雨"}).Items
+	}
+	if got := hits(); len(got) != 0 {
+		t.Fatalf("a duty officer finds %+v", got)
+	}
+	fixture.Must(t, b.Box.System.People.NameDirector(t.Context(), b.Box.Technician(), townA, clerk.User))
+	if got := hits(); len(got) != 1 || got[0].Row.Title != "排水纠纷" {
+		t.Errorf("the director finds %+v", got)
+	}
+}

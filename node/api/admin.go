@@ -55,6 +55,9 @@ type SetupInput struct {
 	// SecondFactor requires a second factor of the three administrators, who set it up when they first sign in.
 	// A sole administrator always needs one.
 	SecondFactor bool `json:"second_factor,omitempty"`
+	// Director says who directs the centre: the sole administrator, who must also work the desk, somebody who is named later
+	// (the default), or nobody.
+	Director string `json:"director,omitempty" enum:"admin,later,nobody"`
 }
 
 // SetupToken shows the county's token before the box is founded.

@@ -94,6 +94,9 @@ func OpensFiles(rules Rules, s Subject, def *Definition, r *Record) bool {
 // SightOf is the one decision on reading (roles × scope × data
 // class). What no rule allows is SightNone.
 func SightOf(rules Rules, s Subject, def *Definition, r *Record) Sight {
+	if slices.Contains(directed, def.Family) {
+		s.Grants = asDirector(rules, s)
+	}
 	best := SightNone
 	r = r.withoutUndone()
 	for _, g := range s.Grants {

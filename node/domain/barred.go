@@ -44,7 +44,30 @@ func (s Scope) bar(t Tree, user envelope.RecordID, g Grant) {
 		}
 	}
 	slices.Sort(allowed)
+	s.narrow(allowed)
+}
+
+// narrow has every clause also ask for one of some terms.
+func (s Scope) narrow(terms []string) {
 	for i := range s {
-		s[i] = append(slices.Clip(s[i]), allowed)
+		s[i] = append(slices.Clip(s[i]), terms)
 	}
+}
+
+// directed are the families of which a centre's director has the leader's sight.
+var directed = []Family{FamilyEvent, FamilyMediation, FamilyPetition}
+
+// director is implemented by rules that know whose centre an account directs. The fold never asks it, so it gives no step.
+type director interface {
+	Directs(user envelope.RecordID) (tenant string)
+}
+
+// asDirector returns the subject's grants, followed by the leader's if they direct a centre.
+func asDirector(rules Rules, s Subject) []Grant {
+	if by, ok := rules.(director); ok {
+		if tenant := by.Directs(s.User); tenant != "" && DoesCasework(s.Grants) {
+			return append(slices.Clip(s.Grants), Grant{Role: RoleLeader, Organisation: tenant})
+		}
+	}
+	return s.Grants
 }

@@ -106,7 +106,7 @@ func ScopeTerms(def *Definition, r *Record) []string {
 // the subject, so check each hit with SightOf.
 func ScopeOf(t Tree, s Subject, at Sight) Scope {
 	var out Scope
-	for _, g := range s.Grants {
+	for i, g := range asDirector(t, s) {
 		if g.Role == RoleBox || g.Role == RoleTechnician {
 			continue
 		}
@@ -125,6 +125,13 @@ func ScopeOf(t Tree, s Subject, at Sight) Scope {
 			}
 		}
 		out[first:].bar(t, s.User, g)
+		if i == len(s.Grants) {
+			var families []string
+			for _, family := range directed {
+				families = append(families, termFamily+string(family))
+			}
+			out[first:].narrow(families)
+		}
 	}
 	return out
 }

@@ -13,10 +13,20 @@ import (
 
 func (w *world) Organisations(yield func(string) bool) { maps.Keys(w.organisations)(yield) }
 
+// directed is a world in which one account directs a centre.
+type directed struct {
+	*world
+	tenant string
+}
+
+func (d directed) Directs(user envelope.RecordID) string {
+	return map[envelope.RecordID]string{id(1): d.tenant}[user]
+}
+
 // TestScopeIsSight: for every record and asker the filter takes what the
 // one decision on reading allows, and nothing else, at every sight. Trees
 // have rings, orphans and unknown parents, records name unknown
-// organisations, and askers hold several grants.
+// organisations, and askers hold several grants or direct a centre.
 func TestScopeIsSight(t *testing.T) {
 	base := newWorld(t)
 	kinds := slices.Sorted(maps.Keys(base.current))
@@ -51,6 +61,7 @@ func TestScopeIsSight(t *testing.T) {
 		if def.ID == "legal_aid" && rapid.Bool().Draw(rt, "passed") {
 			r.State = "passed"
 		}
+		rules := directed{&w, rapid.SampledFrom([]string{r.Custodian, r.Holder, ""}).Draw(rt, "directs")}
 		terms := domain.ScopeTerms(def, r)
 		for range 60 {
 			s := domain.Subject{User: rapid.SampledFrom(users).Draw(rt, "user")}
@@ -60,10 +71,10 @@ func TestScopeIsSight(t *testing.T) {
 					domain.Grant{Role: rapid.SampledFrom(roles).Draw(rt, "role"), Organisation: rapid.SampledFrom(codes).Draw(rt, "at")},
 				)
 			}
-			sight := domain.SightOf(&w, s, def, r)
+			sight := domain.SightOf(rules, s, def, r)
 			seen[sight]++
 			for at := domain.SightSummary; at <= domain.SightTeam; at++ {
-				if got := domain.ScopeOf(&w, s, at).Holds(terms); got != (sight >= at) {
+				if got := domain.ScopeOf(rules, s, at).Holds(terms); got != (sight >= at) {
 					rt.Fatalf("%s for %+v: sight %d, but the filter of %d says %v\nrecord %+v", def.ID, s, sight, at, got, r)
 				}
 			}

@@ -4,7 +4,7 @@ import { join } from 'node:path'
 import { fileURLToPath } from 'node:url'
 import { accessible } from './accessible.mjs'
 import { bin, startBox } from './boxes.mjs'
-import { assert, pick, settled, until } from './kit.mjs'
+import { assert, choose, pick, settled, until } from './kit.mjs'
 import { look } from './picture.mjs'
 import { appCode, enrol } from './signin.mjs'
 
@@ -59,6 +59,7 @@ export default async function ({ root, port, context, test }) {
       await fill(p.getByLabel('用户名'), 'lixiaoyan')
       await fill(p.getByLabel('姓名'), '李晓燕')
       await fill(p.getByLabel('密码', { exact: true }), password)
+      await click(p.getByLabel('就是这个人'))
       await look(p, 'one-administrator')
       await click(button(p, '完成设置'))
       await p.evaluate(() => { window.print = () => undefined })
@@ -70,6 +71,8 @@ export default async function ({ root, port, context, test }) {
       await click(p.getByLabel('我已保存好备用码'))
       await click(button(p, '完成'))
       await p.waitForURL('**/app/start')
+      const director = await get('/director')
+      assert(director.user === director.candidates[0].id, `the clerk is not the director: ${JSON.stringify(director)}`)
     })
 
     await test('one page takes the sheets of villages, stations and staff', async () => {
@@ -126,6 +129,24 @@ export default async function ({ root, port, context, test }) {
       await look(leader, 'account-changes')
       await button(leader, '已阅').click()
       await button(leader, '已阅').waitFor({ state: 'detached' })
+    })
+
+    await test('the clerk names another director, and themselves again only with a leader', async () => {
+      const { username } = (await get('/accounts')).items.find((account) => account.name === '方建国')
+      const card = p.locator('.director')
+      await p.goto(`${url}/app/admin/accounts`)
+      await choose(p, 'director', '方建国')
+      await button(card, '确定').click()
+      await button(card, '确定').waitFor({ state: 'detached' })
+      await choose(p, 'director', '李晓燕')
+      await card.getByLabel('用户名').fill(username)
+      await card.locator('[type=password]').fill(password)
+      await accessible(p, 'naming the director')
+      await look(p, 'director')
+      await button(card, '确定').click()
+      await button(card, '确定').waitFor({ state: 'detached' })
+      const { user, candidates } = await get('/director')
+      assert(candidates.find((c) => c.id === user).name === '李晓燕', `the director is ${user}`)
     })
 
     await test('the duties are separated from the page Health', async () => {

@@ -113,6 +113,22 @@ func TestFactsAreHiddenFromPeople(t *testing.T) {
 	}
 }
 
+func TestADirectorFromTheTimeAloneReachesTheCounty(t *testing.T) {
+	t.Parallel()
+	c, top, a, _ := newTestCounty(t)
+	duty := a.people["duty"].User
+	fixture.Must(t, a.System.People.NameDirector(t.Context(), a.Matters.Technician(), township, duty))
+	c.join(top)
+	c.join(a)
+	c.raise()
+	c.heal()
+	for _, b := range []*testBox{top, a} {
+		if got := b.Ledger.Policy.Load().Directs(duty); got != township {
+			t.Errorf("the box of %s says %q", b.Ledger.Organisation(), got)
+		}
+	}
+}
+
 // TestFactsConverge: a township and its stand-in write the same facts without seeing each other,
 // and the township brings one from its time alone.
 func TestFactsConverge(t *testing.T) {

@@ -98,7 +98,21 @@ func (b *Box) found(ctx context.Context, f policy.Founding, level uint16, holida
 	if err != nil {
 		return nil, err
 	}
+	if err := b.foundDirector(ctx, f); err != nil {
+		return nil, err
+	}
 	return codes, b.Ledger.AuditSystem(audit.Entry{Action: "found", Result: "ok", Organisation: f.Organisation})
+}
+
+// foundDirector stores the wizard's answer. Without one, the security administrator's inbox asks.
+func (b *Box) foundDirector(ctx context.Context, f policy.Founding) error {
+	var user envelope.RecordID
+	if f.Director == policy.AdminDirects {
+		user, _ = b.System.People.AccountByName(f.Admins[0].Username)
+	} else if f.Director != policy.NobodyDirects {
+		return nil
+	}
+	return b.System.People.NameDirector(ctx, b.Matters.Technician(), f.Organisation, user)
 }
 
 // takeSeat gives the box its keys, or another sheet to an earlier attempt.
@@ -193,6 +207,10 @@ func (b *Box) checkAdmins(wrong *errs.InputError, f policy.Founding) {
 	if !sole && !three {
 		wrong.Add("admins", "three_admins", "系统、安全、审计三名管理员各设一人，或由一人全部兼任",
 			"Name one system, one security and one audit administrator, or a sole administrator.")
+	}
+	if f.Director == policy.AdminDirects && (!sole || !domain.DoesCasework(f.Admins[0].Grants)) {
+		wrong.Add("director", "no_casework", "管理员须一人管理并兼任值班员，才能当主任",
+			"Only a sole administrator who also works the desk can be the director.")
 	}
 }
 

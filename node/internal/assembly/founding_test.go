@@ -48,7 +48,11 @@ func TestFoundingWithASoleAdministrator(t *testing.T) {
 	if _, err := b.FoundFrom(t.Context(), in); !fixture.RefusedAs(err, "admins: three_admins") {
 		t.Fatalf("only a system administrator: %v", err)
 	}
-	in.Admins[0].Role, in.Admins[0].Desk, in.OlderCounty = "sole_admin", true, true
+	in.Admins[0].Role, in.Director = "sole_admin", "admin"
+	if _, err := b.FoundFrom(t.Context(), in); !fixture.RefusedAs(err, "director: no_casework") {
+		t.Fatalf("a director who only administers: %v", err)
+	}
+	in.Admins[0].Desk, in.OlderCounty = true, true
 	_, err := b.FoundFrom(t.Context(), in)
 	fixture.Must(t, err)
 	b.close()
@@ -56,6 +60,9 @@ func TestFoundingWithASoleAdministrator(t *testing.T) {
 	c, active := b.System.People.CallerByName(in.Admins[0].Username)
 	if !active || b.Ledger.SetupNeeded() || !domain.IsSoleAdmin(c.Grants) || !domain.DoesCasework(c.Grants) {
 		t.Errorf("after a restart the administrator has %v", c.Grants)
+	}
+	if got := b.Ledger.Policy.Load().Directs(c.User); got != township {
+		t.Errorf("the administrator directs %q", got)
 	}
 }
 

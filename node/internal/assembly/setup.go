@@ -86,6 +86,7 @@ func (b *Box) FoundFrom(ctx context.Context, in api.SetupInput) (api.Sheet, erro
 		Recipient:    key.Recipient().String(),
 		OlderCounty:  in.OlderCounty,
 		SecondFactor: in.SecondFactor,
+		Director:     in.Director,
 	}
 	if !in.TimeChecked && !in.Joining { // A box that joins compares its clock with the county's.
 		return api.Sheet{}, &errs.InputError{

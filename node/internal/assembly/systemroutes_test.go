@@ -29,7 +29,7 @@ var systemRoutes = map[string]struct {
 		listAccounts createAccount setGrants disableAccount enableAccount unlockAccount signOutAccount passwordAccount proposeUsername
 		amendAccount getSlipAddress getSignInWays putSignInWays trySignIn getSignInRules putSignInRules getSecondFactor
 		beginSecondFactor confirmSecondFactor renewRecoveryCodes endSecondFactor resetSecondFactor getCountySignIn switchCountySignIn
-		listAccountChanges readAccountChanges`},
+		listAccountChanges readAccountChanges getDirector putDirector`},
 	"search": {func(core *view.Views) { search.New(core) }, `
 		search searchFor listDuplicates findSimilar listSimilarCases rebuildIndex`},
 	"upkeep": {func(core *view.Views) { upkeep.New(core) }, `

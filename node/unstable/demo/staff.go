@@ -7,6 +7,7 @@ import (
 
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/assembly"
+	"github.com/fengqiao/fengqiao/node/internal/core/policy"
 	"github.com/fengqiao/fengqiao/node/service"
 )
 
@@ -104,7 +105,7 @@ func (s *seeder) found() error {
 
 // foundWithDemoPassword gives the administrators the demo's password afterwards, because founding refuses one so easy to guess.
 func (s *seeder) foundWithDemoPassword(admins []post) error {
-	f := service.Founding{Code: s.box.SetupCode(), Organisation: s.place.Code, Recipient: "demo"}
+	f := service.Founding{Code: s.box.SetupCode(), Organisation: s.place.Code, Recipient: "demo", Director: policy.NobodyDirects}
 	for _, p := range admins {
 		account := s.account(p)
 		account.Password = "a passphrase for founding only"

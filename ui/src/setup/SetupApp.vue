@@ -71,7 +71,7 @@ const filled = computed(() => ({
   admins: complete(admins.value),
 }))
 function stepOf(field: string): Step {
-  if (field.startsWith('admins')) return 'admins'
+  if (field.startsWith('admins') || field === 'director') return 'admins'
   if (field.startsWith('time_')) return 'clock'
   return field === 'code' ? 'code' : 'organisation'
 }

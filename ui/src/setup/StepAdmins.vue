@@ -1,16 +1,17 @@
 <script setup lang="ts">
 // Asks whether one person or three administer the box, and who.
-import { computed } from 'vue'
+import { computed, watch } from 'vue'
 import FormField from '../kit/FormField.vue'
 import PasswordInput from '../kit/PasswordInput.vue'
 import RadioGroup from '../kit/RadioGroup.vue'
 import type { Key } from '../shared/i18n'
-import { repeats, type Admins } from './admins'
+import { directors, repeats, type Admins } from './admins'
 import { t } from './words'
 
 defineProps<{ errors: Record<string, string> }>()
 const admins = defineModel<Admins>({ required: true })
 const people = computed(() => admins.value.people.slice(0, admins.value.sole ? 1 : undefined))
+watch(() => directors(admins.value).includes(admins.value.director), (offered) => { if (!offered) admins.value.director = 'later' })
 </script>
 
 <template>
@@ -50,6 +51,13 @@ const people = computed(() => admins.value.people.slice(0, admins.value.sole ? 1
       <label><input v-model="admins.secondFactor" type="checkbox"> {{ t('first.factor') }}</label>
       <p class="soft small">{{ t('first.factorHint') }}</p>
     </div>
+    <FormField :label="t('director.who')" :error="errors.director">
+      <RadioGroup
+        v-model="admins.director" :label="t('director.who')"
+        :choices="directors(admins).map((value) => ({ value, text: t(`director.${value}`) }))"
+      />
+      <p class="soft small">{{ t('director.knows') }}</p>
+    </FormField>
   </div>
 </template>
 

@@ -10,6 +10,14 @@ export const t = dictionary({
       'The duties can be separated later. Choose three now if you must pass 等保 level 3.',
   },
   'admins.desk': { zh: '这个人也当值班员，接电话、派事项', en: 'This person also works the desk, taking calls and dispatching' },
+  'director.who': { zh: '谁是综治中心主任', en: 'Who directs the centre?' },
+  'director.admin': { zh: '就是这个人', en: 'This person' },
+  'director.later': { zh: '别人，添加人员后再指定', en: 'Somebody else, named once the staff are in' },
+  'director.nobody': { zh: '不设主任', en: 'Nobody' },
+  'director.knows': {
+    zh: '反映人是谁，只有值班员和主任知道。主任还能查看纠纷。',
+    en: 'Only the duty officers and the director know who reported. The director also reads disputes.',
+  },
   'admins.oneFactor': {
     zh: '首次登录时要用手机上的验证器应用设置两步验证，请事先装好。',
     en: 'The first sign-in sets up two-step verification with an authenticator app, so install one beforehand.',

@@ -2008,6 +2008,30 @@ export interface paths {
         patch?: never;
         trace?: never;
     };
+    "/director": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        /**
+         * Who directs the centre
+         * @description Who directs the centre. For security_admin.
+         */
+        get: operations["getDirector"];
+        /**
+         * Name the centre's director, who knows reporters and reads disputes, or say that there is none
+         * @description Name the centre's director, who knows reporters and reads disputes, or say that there is none. For security_admin.
+         */
+        put: operations["putDirector"];
+        post?: never;
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
     "/displays": {
         parameters: {
             query?: never;
@@ -8294,6 +8318,15 @@ export interface components {
             seen: string;
             share?: null | boolean;
         };
+        Director: {
+            answered: boolean;
+            candidates: components["schemas"]["User"][];
+            user: string;
+        };
+        DirectorInput: {
+            countersign?: components["schemas"]["Credentials"];
+            user?: string;
+        };
         DirectoryTrial: {
             password?: string;
             username: string;
@@ -11431,6 +11464,8 @@ export interface components {
             browser_time?: number;
             code: string;
             county_name?: string;
+            /** @enum {string} */
+            director?: "admin" | "later" | "nobody";
             joining?: boolean;
             name?: string;
             older_county?: boolean;
@@ -17190,6 +17225,82 @@ export interface operations {
             401: components["responses"]["401"];
             403: components["responses"]["403"];
             422: components["responses"]["422"];
+            503: components["responses"]["503"];
+            /** @description Problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    getDirector: {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        requestBody?: never;
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Director"];
+                };
+            };
+            401: components["responses"]["401"];
+            403: components["responses"]["403"];
+            503: components["responses"]["503"];
+            /** @description Problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    putDirector: {
+        parameters: {
+            query?: never;
+            header: {
+                "Idempotency-Key": string;
+                "X-CSRF-Token": string;
+            };
+            path?: never;
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["DirectorInput"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Director"];
+                };
+            };
+            400: components["responses"]["400"];
+            401: components["responses"]["401"];
+            403: components["responses"]["403"];
+            409: components["responses"]["409"];
+            413: components["responses"]["413"];
+            422: components["responses"]["422"];
+            429: components["responses"]["429"];
             503: components["responses"]["503"];
             /** @description Problem */
             default: {

@@ -1,11 +1,12 @@
 package policy
 
 import (
-	"encoding/json"
 	"slices"
+	"strings"
 
 	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/node/domain"
+	"github.com/fengqiao/fengqiao/node/internal/core/records"
 )
 
 // Who directs a tenant's centre is a fact and not a role, because earlier releases store facts that they do not know.
@@ -26,17 +27,15 @@ func DirectorFact(tenant string) envelope.RecordID {
 func NamesDirector(r *domain.Record) bool { return r.IsFact() && r.ID == DirectorFact(r.Custodian) }
 
 func (p *Policy) absorbDirector(r *domain.Record) {
-	var user string
-	if r.Refused || json.Unmarshal(r.Fact().Value, &user) != nil { // A deleted or unreadable fact is no answer.
-		delete(p.directors, r.Custodian)
-		return
+	delete(p.directors, r.Custodian)
+	if user, err := envelope.ParseRecordID(strings.Trim(string(r.Fact().Value), `"`)); err == nil && !r.Refused { // It is a JSON string.
+		p.directors[r.Custodian] = user
 	}
-	p.directors[r.Custodian] = user
 }
 
 // Directs returns the tenant whose centre an account directs, or "". It ends when the person leaves the tenant's office.
 func (p *Policy) Directs(user envelope.RecordID) (tenant string) {
-	if acc := p.Accounts[user]; acc != nil && p.directors[acc.Tenant] == user.String() && p.MayDirect(acc) {
+	if acc := p.Accounts[user]; acc != nil && p.directors[acc.Tenant] == user && p.MayDirect(acc) {
 		return acc.Tenant
 	}
 	return ""
@@ -44,7 +43,7 @@ func (p *Policy) Directs(user envelope.RecordID) (tenant string) {
 
 // MayDirect reports whether somebody does casework for their tenant as a whole. An administrator's role alone gives no casework.
 func (p *Policy) MayDirect(acc *Account) bool {
-	return acc.InService() && slices.ContainsFunc(acc.Grants, func(g domain.Grant) bool {
+	return acc.InService() && acc.Username != records.BreakGlassUser && slices.ContainsFunc(acc.Grants, func(g domain.Grant) bool {
 		return !domain.IsAdmin(g.Role) && domain.IsOffice(p, envelope.Actor{Organisation: g.Organisation, Role: g.Role}, acc.Tenant)
 	})
 }

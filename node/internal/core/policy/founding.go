@@ -13,4 +13,11 @@ type Founding struct {
 	Clock        api.ClockInput // zero: not chosen
 	OlderCounty  bool           // it will join a county whose boxes have an earlier release
 	SecondFactor bool           // the administrators must have one
+	Director     string         // one of the following, or else the box asks later
 }
+
+// What the wizard can be told of the centre's director.
+const (
+	AdminDirects  = "admin" // the sole administrator, who must also work the desk
+	NobodyDirects = "nobody"
+)

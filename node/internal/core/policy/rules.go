@@ -81,7 +81,7 @@ type Policy struct {
 	Accounts    map[envelope.RecordID]*Account
 	Usernames   map[string]envelope.RecordID
 	guests      map[string]envelope.RecordID // people of tenants for which the box stands in, as name@tenant
-	directors   map[string]string            // by tenant, see Directs
+	directors   map[string]envelope.RecordID // by tenant, see Directs
 	Definitions map[envelope.DefinitionRef]*domain.Definition
 	Current     map[string]envelope.DefinitionRef
 	adoptedBy   map[envelope.DefinitionRef]string
@@ -120,7 +120,7 @@ func NewPolicy(base *PolicyBase) *Policy {
 		Accounts: map[envelope.RecordID]*Account{}, Usernames: map[string]envelope.RecordID{}, guests: map[string]envelope.RecordID{},
 		Definitions: map[envelope.DefinitionRef]*domain.Definition{}, Current: map[string]envelope.DefinitionRef{},
 		jobs: map[string]string{}, held: map[envelope.RecordID]*domain.Record{}, adoptedBy: map[envelope.DefinitionRef]string{},
-		Years: map[int]clock.Year{}, yearsBy: map[int]string{}, directors: map[string]string{}, Box: base,
+		Years: map[int]clock.Year{}, yearsBy: map[int]string{}, directors: map[string]envelope.RecordID{}, Box: base,
 	}
 	p.joinYears()
 	return p

@@ -7,7 +7,7 @@ var graveChecks = []string{"journal", "store", "integrity", "disk", "backup", "s
 
 // gravest orders troubles that are equally grave; the others follow.
 var gravest = []string{"journal", "store", "integrity", "twice", "disk", "line", "backup", "sheet", "recovery",
-	"clock", checkOutdated, "silent", "waiting"}
+	"clock", checkOutdated, "shows_reporters", "silent", "waiting"}
 
 // anyAdvice is for a check that has none of its own, such as one of a later release.
 var anyAdvice = domain.Text{
@@ -70,6 +70,10 @@ var advice = map[string]domain.Text{
 	checkOutdated: {
 		ZH: "请用升级文件或安装包升级它。它的工作照常送达；升级之前，不能把席位移给它，也不能让它做备用机。",
 		EN: "Use an upgrade file or the package. Its work still arrives, but until then it gets no seat and cannot become a standby.",
+	},
+	"shows_reporters": {
+		ZH: "请用升级文件或安装包升级它。升级之后，已有的事项也立即受到保护。",
+		EN: "Upgrade it with an upgrade file or the package. That protects its existing matters at once.",
 	},
 	"twice": {
 		ZH: "停掉复制出来的那一份，只留一台运行。",

@@ -27,6 +27,8 @@ const (
 	diskLow       = 10 // per cent free
 	diskAlmostOut = 3
 
+	levelOf05 = 5 // the newest rules level that release 0.5 knows
+
 	mostChecks  = 40  // that one box reports
 	longestText = 300 // characters of a reported text
 )
@@ -62,6 +64,11 @@ func troublesOf(b api.CountyBox, failing []assembly.FailingCheck, checked, gover
 		add("silent", false, report, words.Format("还没有收到它的情况", "nothing is known of it yet"))
 	case since(v.At) > reportKeeps:
 		add("silent", false, report, words.Format("%s 以后没有它的情况", "it has not reported since %s", minuteOf(v.At)))
+	}
+	if b.MaxLevel <= levelOf05 {
+		add("shows_reporters", false, words.Format("反映人保护", "Protection of reporters"),
+			words.Format("它还没有升级到 0.6，在它上面登录的领导和承办单位仍可能看到反映人的姓名、电话和原话",
+				"it does not run 0.6 yet, so leaders and units who sign in there may still read reporters' names, numbers and words"))
 	}
 	if b.SecondInstance != 0 {
 		add("twice", true, line, words.Format("同一台有两份在运行", "two copies of this box are running"))

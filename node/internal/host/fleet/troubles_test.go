@@ -5,6 +5,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/node/api"
 	"github.com/fengqiao/fengqiao/node/internal/assembly"
 )
@@ -21,6 +22,7 @@ func TestTroublesOfABox(t *testing.T) {
 	}{
 		"well":             {},
 		"earlier release":  {unchecked: true, want: "unreported"},
+		"release 0.5":      {change: func(b *api.CountyBox) { b.MaxLevel = 5 }, want: "shows_reporters"},
 		"never reported":   {change: func(b *api.CountyBox) { b.Vitals = nil }, want: "silent"},
 		"an old report":    {change: func(b *api.CountyBox) { b.Vitals.At = ago(2 * time.Hour) }, want: "silent"},
 		"a blink":          {change: func(b *api.CountyBox) { b.Route, b.Heard = "lost", ago(time.Minute) }},
@@ -44,7 +46,7 @@ func TestTroublesOfABox(t *testing.T) {
 			want:    "journal! twice! disk! clock! line_certificate! waiting walls_off of_a_later_release",
 		},
 	} {
-		b := api.CountyBox{Standing: "active", Route: "direct", Heard: ago(0),
+		b := api.CountyBox{Standing: "active", Route: "direct", Heard: ago(0), MaxLevel: envelope.Level,
 			Vitals: &api.CountyVitals{At: ago(0), DiskFree: 50, DiskTotal: 100, LastBackup: ago(25 * time.Hour)}}
 		if c.change != nil {
 			c.change(&b)

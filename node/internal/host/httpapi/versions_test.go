@@ -25,7 +25,7 @@ var unversioned = map[string][]string{
 	"it states one choice and carries no other value along": {"disableAccount", "switchCountySyslog", "switchCountyBaseMap",
 		"switchCountyClock", "switchCountyGateway", "switchCountySignIn", "switchCountyWindow", "setCountyVote", "raiseLevel",
 		"removeCountyBox", "moveCountySeat", "switchDisplay", "muteDisplay", "switchShippedDuty", "chooseMoveInList",
-		"switchModule"},
+		"switchModule", "putDirector"},
 	"it brings a file, which no page filled in": {"setBaseMap", "setWallEmblem", "importOutlines", "importDivisions", "stageUpgrade",
 		"putImportFiles"},
 	"it is one person's own": {"saveDraft", "sharePosition", "putOffInboxRows", "saveView", "lockSession",

@@ -56,7 +56,7 @@ type AccountChangesRead struct {
 type accountChange struct {
 	at      int64
 	what    domain.Text
-	account envelope.RecordID // zero for the ways of signing in
+	account envelope.RecordID // zero if it concerns none
 	grants  []domain.Grant
 }
 
@@ -140,10 +140,12 @@ func (b *People) changesFor(c policy.Caller) (changes []accountChange, unread in
 	if err != nil || len(history.sole) == 0 {
 		return nil, 0, err
 	}
-	if changes, err = b.signInChanges(history.tenant); err != nil {
+	ways, waysErr := b.signInChanges(history.tenant)
+	directors, err := b.directorChanges(history.tenant)
+	if err = errors.Join(waysErr, err); err != nil {
 		return nil, 0, err
 	}
-	changes = slices.DeleteFunc(append(changes, history.changes...), func(change accountChange) bool {
+	changes = slices.DeleteFunc(slices.Concat(ways, history.changes, directors), func(change accountChange) bool {
 		return !slices.ContainsFunc(history.sole, func(s period) bool { return s.from <= change.at && change.at <= s.to })
 	})
 	slices.SortStableFunc(changes, func(x, y accountChange) int { return cmp.Compare(x.at, y.at) })

@@ -8,6 +8,7 @@ import (
 
 	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/node/internal/core/countywide"
+	"github.com/fengqiao/fengqiao/node/internal/core/facts"
 	"github.com/fengqiao/fengqiao/node/internal/core/jobs"
 	"github.com/fengqiao/fengqiao/node/internal/core/ledger"
 	"github.com/fengqiao/fengqiao/node/internal/core/lookup"
@@ -25,6 +26,7 @@ type People struct {
 	Guard *Guard
 
 	countySignIn *countywide.Setting
+	directors    *facts.Set
 
 	directoryTrouble atomic.Pointer[directoryTrouble] // nil since it last judged a password
 
@@ -53,6 +55,7 @@ func (b *People) prepare() {
 	b.Views.ViewHooks.Revivable = append(b.Views.ViewHooks.Revivable, view.Revivable{ID: "second_factors", List: b.revivedFactors})
 	b.prepareSheet()
 	b.prepareOversight()
+	b.prepareDirector()
 	b.Ledger.Added.Jobs.Add(jobs.Job{Name: "sign_in.rules", Every: time.Minute, Run: b.storeFoundingRules})
 	b.countySignIn = b.Views.Shared.Add(b.countyWays())
 	b.Views.Routes = append(b.Views.Routes, b.countySignIn.Routes()...)

@@ -38,6 +38,7 @@ var sentences = map[string]domain.Text{
 	"enable_account":  {ZH: "启用了{object}的账号", EN: "Enabled the account of {object}"},
 	"unlock":          {ZH: "解锁了{object}的账号", EN: "Unlocked the account of {object}"},
 	"grant":           {ZH: "调整了{object}的角色", EN: "Changed the roles of {object}"},
+	"name_director":   {ZH: "指定{object}为综治中心主任", EN: "Named {object} the centre's director"},
 	"hand_over_work":  {ZH: "移交了{object}的工作", EN: "Handed over the work of {object}"},
 	"reset_password":  {ZH: "重置了{object}的密码", EN: "Reset the password of {object}"},
 	"act_as":          {ZH: "以{object}的身份执行了命令", EN: "Ran a command as {object}"},

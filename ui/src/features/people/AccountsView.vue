@@ -15,6 +15,7 @@ import { useSession } from '../../shared/stores/session'
 import HandOverButton from '../../shared/succession/HandOverButton.vue'
 import type { Account } from '../../shared/types'
 import AccountDialog from './AccountDialog.vue'
+import DirectorCard from './DirectorCard.vue'
 import SignInSlip from './SignInSlip.vue'
 import { t } from './words'
 
@@ -87,6 +88,7 @@ const enable = (id: string) => run(async () => saved(await api.post('/accounts/{
   <SignInSlip v-if="slips.length" :key="slips[0].initial_password" class="given" :account="slips[0]" @close="slips.shift()" />
   <div class="stack" :class="{ noprint: slips.length }">
     <FirstDay page="admin/accounts" />
+    <DirectorCard :accounts="data?.items" />
     <p v-if="refused" class="error" role="alert">{{ refused }}</p>
     <p v-else-if="said" class="green" role="status">✓ {{ said }}</p>
     <section v-if="data?.apart?.length" class="card">

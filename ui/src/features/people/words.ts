@@ -4,6 +4,12 @@ export type Key = Parameters<typeof t>[0]
 export const t = dictionary({
   'admin.phone': { zh: '手机', en: 'Phone' },
   'admin.role': { zh: '角色', en: 'Role' },
+  'director.title': { zh: '综治中心主任', en: 'The centre’s director' },
+  'director.hint': { zh: '主任知道反映人是谁，也能查看纠纷。', en: 'The director knows who reported, and reads disputes.' },
+  'director.open': { zh: '还没有指定', en: 'Not named yet' },
+  'director.nobody': { zh: '不设主任', en: 'Nobody' },
+  'director.save': { zh: '确定', en: 'Confirm' },
+  'director.second': { zh: '指定自己，须由一位领导输入用户名和密码表示同意', en: 'To name yourself, have a leader agree with their user name and password.' },
   'colleague.add': { zh: '添加同事', en: 'Add a colleague' },
   'colleague.post': { zh: '职务', en: 'Post' },
   'colleague.contact': { zh: '未开通账号', en: 'No login' },

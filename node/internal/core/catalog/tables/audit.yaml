@@ -16,6 +16,8 @@ tables:
       - {code: reset_second_factor, zh: 重置两步验证, en: Two-step verification reset}
       - {code: renew_recovery_codes, zh: 更换备用码, en: Recovery codes replaced}
       - {code: sign_in_rules, zh: 修改登录规则, en: Changed the rules for signing in}
+      - {code: name_director, zh: 指定综治中心主任, en: Director named}
+      - {code: no_director, zh: 不设综治中心主任, en: Said that the centre has no director}
       - {code: create_account, zh: 新建账号, en: Account made}
       - {code: add_contact, zh: 添加人员, en: Person added}
       - {code: amend_account, zh: 修改姓名或手机, en: Name or phone changed}
