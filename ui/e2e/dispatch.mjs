@@ -1,7 +1,7 @@
 // From the ringing telephone to the dispatch in one form, and steps with one click.
 import { accessible } from './accessible.mjs'
 import { effort } from './effort.mjs'
-import { assert, choose, intercept, person, until } from './kit.mjs'
+import { assert, choose, intercept, person, settled, until } from './kit.mjs'
 import { look, picture } from './picture.mjs'
 
 const phone = '13905850777'
@@ -27,6 +27,9 @@ export default async function ({ url, context, signIn, test }) {
   }
   const duty = await signIn(await context({ viewport: { width: 1366, height: 768 } }), 'duty', '/app')
   const police = duty.getByRole('button', { name: '登记并交派出所' })
+  const wording = duty.getByLabel('给承办单位看的内容')
+  /** All that somebody gets of a matter. */
+  const readBy = async (who, id) => JSON.stringify((await (await person(url, who))('GET', `/records/${id}/conversation`)).body)
   async function begin(title) {
     await duty.goto(`${url}/app/new/event`)
     await duty.fill('#f-title', title)
@@ -47,6 +50,8 @@ export default async function ({ url, context, signIn, test }) {
     await hands.press('Tab')
     await hands.press('ArrowRight')
     await until('the police first, with the reason', async () => /派出所[^]*动手/.test(await duty.locator('.units .btn').first().innerText()))
+    await settled(duty)
+    const shown = await wording.inputValue()
     await picture(duty, 'call')
     await accessible(duty, 'the call form')
     await hands.click(police)
@@ -58,6 +63,9 @@ export default async function ({ url, context, signIn, test }) {
     const facts = [village.text, type.text, urgency.text, scale.text, name.v[0], number.v.slice(-4), quarrel.holder_name].join()
     assert(facts === '乐山村,矛盾劝解,紧急,个体性事件,赵,0777,枫桥派出所', facts)
     assert(stepsOf(quarrel) === 'register,dispatch', stepsOf(quarrel))
+    const read = await readBy('police', quarrel.id)
+    assert(shown === '邻居砌墙吵架要动手' && read.includes(shown), `the form showed ${shown}`)
+    assert(!/赵大姐|0777/.test(read), 'the police know the caller unasked')
   })
 
   await test('a second call alerts the police with one click, says so, and Ctrl+Z leaves the dispatch alone', async () => {
@@ -78,6 +86,50 @@ export default async function ({ url, context, signIn, test }) {
     const [after, own] = await Promise.all([quarrel.id, duty.url().split('/').pop()].map((id) => get(id)))
     assert(own.parent === quarrel.id, `the receipt is that of a matter which is ${own.state}`)
     assert(after.urged && after.state === 'dispatched', `urged ${after.urged}, ${after.state}`)
+  })
+
+  await test('a house number holds the key until a yes, and one tick gives the unit the caller', async () => {
+    const title = '乐山村东街12号门口有人要动手'
+    await begin(title)
+    await duty.fill('#f-reporter_phone', '13905850555')
+    await duty.getByLabel('来电人同意承办单位联系').waitFor()
+    await police.waitFor()
+    await duty.keyboard.press('Alt+l')
+    for (const key of ['Alt+1', 'Alt+1']) await duty.keyboard.press(key)
+    await duty.getByText(/还没有登记。请修改或确认.*门牌/).waitFor()
+    await settled(duty)
+    assert(!(await titled(title)).length, 'it went without a yes')
+    await look(duty, 'call-held')
+    await accessible(duty, 'a wording that needs a yes')
+    await duty.keyboard.press('Alt+y')
+    await notice(duty, '已登记，已交枫桥派出所')
+    await duty.waitForURL(/\/app\/r\//)
+    const read = await readBy('police', duty.url().split('/').pop())
+    assert(read.includes(title) && read.includes('13905850555'), `the police got ${read}`)
+  })
+
+  await test('a key that overtakes the proposal sends the words just typed, but none that the box has changed', async () => {
+    async function overtake(words) {
+      await begin('晒场有人要动手')
+      await police.waitFor()
+      await settled(duty)
+      const { promise: pressed, resolve } = Promise.withResolvers()
+      await intercept(duty, '**/wording', async (r) => { await pressed; await r.continue() }, { times: 1 })
+      await duty.keyboard.insertText(words)
+      await duty.keyboard.press('Alt+1')
+      resolve()
+    }
+    await overtake('，在东头')
+    await duty.waitForURL(/\/app\/r\//)
+    assert((await readBy('police', duty.url().split('/').pop())).includes('晒场有人要动手，在东头'), 'the police got an earlier proposal')
+
+    await overtake('，打13905850444问')
+    await duty.getByText('这段话刚更新').waitFor()
+    await wording.fill('晒场西头有人要动手')
+    await duty.keyboard.press('Alt+1')
+    await duty.waitForURL(/\/app\/r\//)
+    const read = await readBy('police', duty.url().split('/').pop())
+    assert(read.includes('晒场西头有人要动手') && !read.includes('0444'), `the police got ${read}`)
   })
 
   await test('nothing moves while hints, proposals, errors and late fields come, and ← after the type is the urgency', async () => {

@@ -1,7 +1,8 @@
 <script setup lang="ts">
 // What the unit will read, with the yes that a doubtful text needs and the caller's consent to be contacted.
-// Its lines have a fixed height, so that nothing moves when a proposal comes.
+// Its lines keep their height whatever they say, so that only a long text moves anything.
 import { computed, ref, watch } from 'vue'
+import GrowingText from '../../kit/GrowingText.vue'
 import { useReference } from '../../shared/stores/reference'
 import type { Wording } from '../../shared/wording'
 import { useAltKey } from '../submitkey'
@@ -14,7 +15,7 @@ const { offer, text, edited, concerns, behind, agreed, doubtful, held, contact }
 const reference = useReference()
 
 const status = computed(() => {
-  const waits = held.value ? t('notSent') : ''
+  const waits = held.value ? t(held.value.unit ? 'notRegistered' : 'notSent') : ''
   if (error) return error
   if (doubtful.value) return `▲ ${waits}${t('check', { concerns: concerns.value.join(t('mark.also')) })}`
   if (held.value) return `▲ ${waits}${t('unseen')}`
@@ -45,8 +46,8 @@ if (!title) {
       </label>
       <span v-else-if="offer?.contact" class="soft small">{{ t('noContact') }}</span>
     </div>
-    <textarea
-      :id="id" v-model="text" :rows="rows" lang="zh-CN" maxlength="8000" autocomplete="off" :placeholder="placeholder"
+    <GrowingText
+      :id="id" v-model="text" :rows="rows" lang="zh-CN" maxlength="8000" :placeholder="placeholder"
       :aria-invalid="!!error" :aria-describedby="`${id}-status`"
     />
     <div class="line status">
@@ -73,12 +74,13 @@ if (!title) {
 .status .btn { flex: none; }
 .name { font-weight: 600; }
 textarea {
-  display: block; box-sizing: border-box; width: 100%; padding: 4px 10px; border: 1px solid var(--soft); border-radius: 4px;
-  background: var(--card); color: inherit; font: inherit; resize: vertical;
+  display: block; box-sizing: border-box; width: 100%; min-height: 0; max-height: 30vh; padding: 4px 10px; border: 1px solid var(--soft);
+  border-radius: 4px; background: var(--card); color: inherit; font: inherit; resize: none;
 }
 @media (max-width: 640px) {
   .line { flex-direction: column; align-items: stretch; justify-content: flex-start; min-height: 72px; }
-  .status { gap: 4px; min-height: 88px; padding: 4px 0; }
+  .status { gap: 4px; min-height: 96px; padding: 4px 0; }
+  .status .btn { min-height: 44px; }
   .contact { display: flex; gap: 8px; align-items: center; min-height: 44px; }
   .contact input { flex: none; width: 22px; height: 22px; }
   kbd { display: none; }

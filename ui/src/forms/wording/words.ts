@@ -10,6 +10,7 @@ export const t = dictionary({
   only: { zh: '承办单位只看到这段话，它也会写进给单位的消息。', en: 'The unit reads only this. It also goes into the unit’s message.' },
   check: { zh: '请修改或确认：{concerns}', en: 'Edit or confirm: {concerns}' },
   notSent: { zh: '还没有发出。', en: 'Not sent yet. ' },
+  notRegistered: { zh: '还没有登记。', en: 'Not registered yet. ' },
   unseen: { zh: '这段话刚更新，请看一遍。', en: 'This text has just changed. Read it first.' },
   agreed: { zh: '已确认，照此发出。', en: 'Confirmed. It goes as it stands.' },
   edited: { zh: '已修改，照此发出。', en: 'Edited. It goes as it stands.' },
