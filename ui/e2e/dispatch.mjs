@@ -315,6 +315,26 @@ export default async function ({ url, context, signIn, test }) {
     assert(stepsOf(await get(id)) === 'report,accept,dispatch', stepsOf(await get(id)))
   })
 
+  await test('of several dispatched together, one whose wording lacks its yes goes with topic and village, and the bar says so', async () => {
+    const titles = ['凉亭的长椅断了', '西街8号门口的长椅断了']
+    const ids = []
+    for (const title of titles) {
+      const fields = { title, type: '01', reporter_phone: '13905850333' }
+      ids.push((await api('POST', '/records', { kind: 'event', step: 'register', fields })).body.id)
+    }
+    await duty.goto(`${url}/app/records?kind=event&state=accepted`)
+    for (const title of titles) await duty.locator('tr', { hasText: title }).locator('td.tick input').check()
+    await duty.locator('.bulk').getByRole('button', { name: /^交办/ }).click()
+    await choose(duty, 'f-to', '派出所')
+    await duty.getByText('1 件还没有看到或没有确认').waitFor()
+    await look(duty, 'bulk-wordings')
+    await accessible(duty, 'the wordings of several matters')
+    await duty.keyboard.press('Control+Enter')
+    await duty.locator('.bulk', { hasText: /已办 2 件[^]*1 件没有带上内容/ }).getByRole('link', { name: titles[1] }).waitFor()
+    const read = await Promise.all(ids.map((id) => readBy('police', id)))
+    assert(read[0].includes(titles[0]) && read[1].includes(ids[1]) && !read[1].includes('西街'), `the police got ${read}`)
+  })
+
   await test('on the phone a step is one tap with an undo, and a form keeps its button in view and offers templates', async () => {
     const pocket = await signIn(await context({ viewport: { width: 320, height: 568 } }), 'police', `/m#r/${quarrel.id}`)
     const sign = pocket.getByRole('button', { name: '签收', exact: true })
