@@ -17,6 +17,7 @@ export default async function ({ url, context, signIn, test }) {
   const api = await person(url, 'duty2')
   const get = async (id) => (await api('GET', `/records/${id}`)).body
   const titled = async (title) => (await api('GET', '/records?kind=event')).body.items.filter((row) => row.title === title)
+  /** A wording is stored as a note. */
   const stepsOf = (matter) => matter.timeline.map((e) => e.step).filter((step) => !['opened', 'receipt'].includes(step)).join()
   async function arrives(title) {
     const { id } = (await (await person(url, 'grid'))('POST', '/records', { kind: 'event', fields: { title, type: '01' } })).body
@@ -62,7 +63,7 @@ export default async function ({ url, context, signIn, test }) {
     const { village, type, urgency, scale, reporter_name: name, reporter_phone: number } = quarrel.fields
     const facts = [village.text, type.text, urgency.text, scale.text, name.v[0], number.v.slice(-4), quarrel.holder_name].join()
     assert(facts === '乐山村,矛盾劝解,紧急,个体性事件,赵,0777,枫桥派出所', facts)
-    assert(stepsOf(quarrel) === 'register,dispatch', stepsOf(quarrel))
+    assert(stepsOf(quarrel) === 'register,note,dispatch', stepsOf(quarrel))
     const read = await readBy('police', quarrel.id)
     assert(shown === '邻居砌墙吵架要动手' && read.includes(shown), `the form showed ${shown}`)
     assert(!/赵大姐|0777/.test(read), 'the police know the caller unasked')
@@ -238,7 +239,7 @@ export default async function ({ url, context, signIn, test }) {
     await duty.getByRole('button', { name: '再交一次' }).click()
     await notice(duty, '已交枫桥派出所')
     const rows = await titled('断线时有人打架')
-    assert(rows.length === 1 && stepsOf(await get(rows[0].id)) === 'register,dispatch', `${rows.length} matters`)
+    assert(rows.length === 1 && stepsOf(await get(rows[0].id)) === 'register,note,dispatch', `${rows.length} matters`)
   })
 
   await test('a refused dispatch leaves the matter accepted, and the dialog offers the units again', async () => {
@@ -303,16 +304,19 @@ export default async function ({ url, context, signIn, test }) {
     await duty.locator('.step').getByText('不能撤销').waitFor()
   })
 
-  await test('a matter that arrived is accepted and dispatched from its row with one click', async () => {
+  await test('a matter that arrived is accepted and dispatched from its row, with a look at its wording', async () => {
     const id = await arrives('桥头有人打架')
     await duty.goto(`${url}/app`)
     const button = duty.locator('tr', { hasText: '桥头有人打架' }).getByRole('button', { name: '交派出所' })
     await button.waitFor()
     const hands = await effort(duty)
     await hands.click(button)
+    assert(await wording.inputValue() === '桥头有人打架', `the form shows ${await wording.inputValue()}`)
+    await look(duty, 'row-wording')
+    await hands.press('Control+Enter')
     await notice(duty, '已交枫桥派出所')
-    await hands.atMost('accept and dispatch from a row', { forms: 0, clicks: 1 })
-    assert(stepsOf(await get(id)) === 'report,accept,dispatch', stepsOf(await get(id)))
+    await hands.atMost('accept and dispatch from a row', { forms: 1, clicks: 1, keys: 1 })
+    assert(stepsOf(await get(id)) === 'report,accept,note,dispatch', stepsOf(await get(id)))
   })
 
   await test('of several dispatched together, one whose wording lacks its yes goes with topic and village, and the bar says so', async () => {
@@ -324,7 +328,8 @@ export default async function ({ url, context, signIn, test }) {
     }
     await duty.goto(`${url}/app/records?kind=event&state=accepted`)
     for (const title of titles) await duty.locator('tr', { hasText: title }).locator('td.tick input').check()
-    await duty.locator('.bulk').getByRole('button', { name: /^交办/ }).click()
+    await duty.locator('.bulk').getByRole('button', { name: /^更多/ }).click()
+    await duty.locator('.bulk button', { hasText: /^\s*交办/ }).click()
     await choose(duty, 'f-to', '派出所')
     await duty.getByText('1 件还没有看到或没有确认').waitFor()
     await look(duty, 'bulk-wordings')

@@ -36,6 +36,7 @@ export default async function ({ url, context, signIn, test }) {
     await p.mouse.move(600, 5)
     await p.locator('h1').click()
     await rowOf(p, '邻居吵架要动手').getByRole('button', { name: '交派出所' }).click()
+    await p.locator('.step .send').click()
     await p.locator('h1').click()
     await p.locator('.queue tbody', { hasText: '已派出，等到场' }).getByText('邻居吵架要动手').waitFor()
     await p.context().close()

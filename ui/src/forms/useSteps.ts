@@ -34,7 +34,7 @@ export function useSteps(record: Readonly<Ref<RecordView | null | undefined>>, d
   function direct(action: Action, given?: Given): boolean {
     const kind = record.value && useReference().kind(record.value.kind)
     if (!kind || given?.review?.length || Object.keys(given?.values ?? {}).length) return false
-    if (lacksWording(record.value!, action.step)) return false
+    if (lacksWording(record.value!, action)) return false
     const shortcut = shortcutOf(record.value!, action)
     const answers = answerOf(record.value!, action, given?.first)
     // Only the console shows the answer beside the button that confirms.

@@ -1,6 +1,6 @@
 // The same step on several matters: each is a request of its own, so that
 // one that is refused holds nothing up, and says why.
-import { computed, ref, type Ref } from 'vue'
+import { ref, type Ref } from 'vue'
 import { api, newKey, sentence } from '../shared/api'
 import { fitted } from '../shared/asks'
 import type { StepBody } from '../shared/step'
@@ -52,9 +52,12 @@ export interface Worded {
 }
 /** wordingsOf gives the wordings that would go with a step. `inputs` are those of its form. */
 export const wordingsOf = (records: RecordView[], step: string, inputs: () => StepBody['inputs']): Worded[] =>
-  records.filter((record) => offerFor(record, step) && record.actions.some((a) => a.step === step && a.allowed)).map((record) => {
-    const seen = ref(!lacksWording(record, step))
-    const wording = useWording(computed(() => record.wording), () => receiversOf(inputs()))
+  records.flatMap((record) => {
+    const action = record.actions.find((a) => a.step === step && a.allowed)
+    const offer = action && offerFor(record, action)
+    if (!offer) return []
+    const seen = ref(!lacksWording(record, action))
+    const wording = useWording(ref(offer), () => receiversOf(inputs()))
     return { record, wording, seen, see: () => { seen.value = true } }
   })
 /** A wording goes only if it was seen, and edited or confirmed where it needs that. */
@@ -89,7 +92,7 @@ export const takeAll = (records: RecordView[], step: string, body: StepBody, wor
         },
         key: newKey(),
       })
-      return { record, after: after as RecordView, bare: lacksWording(record, step) && !said.wording }
+      return { record, after: after as RecordView, bare: action && lacksWording(record, action) && !said.wording }
     } catch (e) {
       return { record, why: sentence(e) }
     }

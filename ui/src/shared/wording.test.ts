@@ -6,7 +6,8 @@ import { lacksWording, useStepWording, useWording, type Offer } from './wording'
 const plain: Offer = { text: 'The lamp is out', hint: '', missing: true, steps: ['dispatch', 'reword'] }
 const doubtful: Offer = { ...plain, text: '', draft: 'The lamp at no. 12 is out', concerns: ['a house number'] }
 const matter = (wording: Offer) => ({ wording }) as RecordView
-const inStep = (offer: Offer, step = 'dispatch', inputs = {}) => useStepWording(matter(offer), { step } as Action, () => inputs)
+const action = (step: string) => ({ step, holder: step === 'dispatch' ? 'to' : undefined }) as Action
+const inStep = (offer: Offer, step = 'dispatch', inputs = {}) => useStepWording(matter(offer), action(step), () => inputs)
 
 describe('a proposal with concerns', () => {
   it('holds a press until the yes, and then lets it go on once', () => {
@@ -48,8 +49,8 @@ describe('a proposal with concerns', () => {
 describe('a step', () => {
   it('needs its form while a wording is missing or doubtful', () => {
     const offers = [plain, { ...doubtful, missing: false }, { ...plain, missing: false }]
-    expect(offers.map((offer) => lacksWording(matter(offer), 'dispatch'))).toEqual([true, true, false])
-    expect(lacksWording(matter(plain), 'accept')).toBe(false)
+    expect(offers.map((offer) => lacksWording(matter(offer), action('dispatch')))).toEqual([true, true, false])
+    expect(lacksWording(matter(plain), action('accept'))).toBe(false)
   })
   it('sends a wording that stands only if it is edited', () => {
     const wording = inStep({ ...plain, missing: false })

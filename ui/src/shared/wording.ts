@@ -11,12 +11,17 @@ export interface Held {
 }
 
 export const proposalOf = (offer?: Offer) => offer?.text || offer?.draft || ''
-export const offerFor = (record: RecordView, step: string) => (record.wording?.steps.includes(step) ? record.wording : undefined)
 const squeezed = (text: string) => text.replace(/\s/g, '')
 
+/** The proposal for a step, if it takes one. Only a unit that is to work on the matter can get the contact. */
+export function offerFor({ wording }: RecordView, action: Action): Offer | undefined {
+  const works = action.holder === 'to' || action.effect === 'assist'
+  return wording?.steps.includes(action.step) ? { ...wording, contact: wording.contact && works } : undefined
+}
+
 /** Whether a step would bring a unit a text that nobody has confirmed. Only a form may do that. */
-export function lacksWording(record: RecordView, step: string) {
-  const offer = offerFor(record, step)
+export function lacksWording(record: RecordView, action: Action) {
+  const offer = offerFor(record, action)
   return !!(offer?.missing || offer?.concerns?.length)
 }
 
@@ -75,18 +80,14 @@ export const receiversOf = (inputs: Record<string, unknown>) => [inputs.to ?? []
 /** The wording in the form of a step. */
 export function useStepWording(record: RecordView, action: Action, inputs: () => Record<string, unknown>) {
   const rewords = action.step === 'reword'
-  const offerOf = (now: RecordView) => {
-    const offer = offerFor(now, action.step)
-    return offer && rewords ? { ...offer, contact: false } : offer
-  }
-  const offer = shallowRef(offerOf(record))
+  const offer = shallowRef(offerFor(record, action))
   const wording = useWording(offer, () => receiversOf(inputs()))
   /** A wording that stands and is left alone is not sent again. */
   const isNew = () => !!offer.value && (rewords || !!offer.value.missing || wording.text.value !== offer.value.text)
   return {
     ...wording,
     /** Takes the proposal for what the matter has become, since a wording also stands for what was added meanwhile. */
-    follow: (now: RecordView) => { offer.value &&= offerOf(now) ?? offer.value },
+    follow: (now: RecordView) => { offer.value &&= offerFor(now, action) ?? offer.value },
     isEmpty: () => isNew() && !wording.text.value.trim(),
     said: () => ({ wording: isNew() ? wording.text.value : undefined, contact: wording.givesContact() }),
   }
