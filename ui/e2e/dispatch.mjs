@@ -97,7 +97,7 @@ export default async function ({ url, context, signIn, test }) {
     await police.waitFor()
     await duty.keyboard.press('Alt+l')
     for (const key of ['Alt+1', 'Alt+1']) await duty.keyboard.press(key)
-    await duty.getByText(/还没有登记。请修改或确认.*门牌/).waitFor()
+    await duty.getByText(/还没有登记。.*门牌.*请修改或确认/).waitFor()
     await settled(duty)
     assert(!(await titled(title)).length, 'it went without a yes')
     await look(duty, 'call-held')

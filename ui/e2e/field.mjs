@@ -57,7 +57,7 @@ export default async function ({ url, context, signIn, test }) {
     const fields = { title, type: '01', village: home.code, place: '老街 3 号门口', reporter_phone: '13905850321',
       point: { lng: home.lng + 3000, lat: home.lat } }
     const { body } = await desk('POST', '/records', { kind: 'event', step: 'register', fields })
-    await desk('POST', `/records/${body.id}/steps/dispatch`, { inputs: { to: grid } })
+    await desk('POST', `/records/${body.id}/steps/dispatch`, { inputs: { to: grid }, wording: title, contact: true })
     await phone.locator('.task', { hasText: title }).getByRole('button', { name: '签收', exact: true }).waitFor()
     return body.id
   }

@@ -21,11 +21,16 @@ const status = computed(() => {
   if (held.value) return `▲ ${waits}${t('unseen')}`
   if (behind.value) return `▲ ${t('behind')}`
   if (edited.value !== undefined) return t('edited')
-  return agreed.value ? `✓ ${t('agreed')}` : title ? '' : t('only')
+  return agreed.value ? `✓ ${t('agreed')}` : title || hint ? '' : t('only')
 })
 const tone = computed(() => (error || held.value ? 'red' : doubtful.value || behind.value ? 'amber' : 'soft'))
 const yes = computed(() => (held.value?.unit ? t('sendTo', { unit: held.value.unit }) : t(held.value ? 'send' : 'yes')))
-const barred = computed(() => reference.organisations.filter((o) => offer.value?.no_contact?.includes(o.code)).map((o) => o.name))
+/** The units that the tick leaves out, without those that lie below another of them. */
+const except = computed(() => {
+  const barred = (code?: string) => !!code && !!offer.value?.no_contact?.includes(code)
+  const units = reference.organisations.filter((o) => barred(o.code) && !barred(o.parent))
+  return units.length > 1 ? t('exceptMany') : units.map((o) => t('except', { unit: o.name })).join('')
+})
 
 const box = ref<HTMLElement>()
 watch(held, (press) => press && box.value?.scrollIntoView({ block: 'nearest' }))
@@ -41,7 +46,7 @@ if (!title) {
       <label class="name" :for="id">{{ title || t('title') }}</label>
       <label v-if="wording.mayContact()" class="contact">
         <input v-model="contact" type="checkbox" :aria-keyshortcuts="title ? undefined : 'Alt+L'">
-        {{ t('contact') }}{{ barred.length ? t('except', { units: barred.join(t('mark.and')) }) : '' }}
+        {{ t('contact') }}{{ except }}
         <kbd v-if="!title" aria-hidden="true">Alt+L</kbd>
       </label>
       <span v-else-if="offer?.contact" class="soft small">{{ t('noContact') }}</span>
@@ -50,6 +55,7 @@ if (!title) {
       :id="id" v-model="text" :rows="rows" lang="zh-CN" maxlength="8000" :placeholder="placeholder"
       :aria-invalid="!!error" :aria-describedby="`${id}-status`"
     />
+    <p v-if="hint" class="small soft">{{ hint }}</p>
     <div class="line status">
       <p :id="`${id}-status`" class="small" :class="tone" aria-live="polite">{{ status }}</p>
       <button
@@ -60,7 +66,6 @@ if (!title) {
       </button>
       <button v-else-if="edited !== undefined" type="button" class="btn small link" @click="edited = undefined">{{ t('restore') }}</button>
     </div>
-    <p v-if="hint" class="small soft">{{ hint }}</p>
   </div>
 </template>
 

@@ -8,7 +8,7 @@ export const t = dictionary({
     en: 'No proposal came. Write it yourself, or the unit reads only topic and village',
   },
   only: { zh: '承办单位只看到这段话，它也会写进给单位的消息。', en: 'The unit reads only this. It also goes into the unit’s message.' },
-  check: { zh: '请修改或确认：{concerns}', en: 'Edit or confirm: {concerns}' },
+  check: { zh: '{concerns}。请修改或确认。', en: '{concerns}. Edit it, or confirm it.' },
   notSent: { zh: '还没有发出。', en: 'Not sent yet. ' },
   notRegistered: { zh: '还没有登记。', en: 'Not registered yet. ' },
   unseen: { zh: '这段话刚更新，请看一遍。', en: 'This text has just changed. Read it first.' },
@@ -20,6 +20,7 @@ export const t = dictionary({
   send: { zh: '就这样发出', en: 'Send it as it is' },
   sendTo: { zh: '就这样交{unit}', en: 'Send it to {unit}' },
   contact: { zh: '来电人同意承办单位联系', en: 'The caller agrees to be contacted' },
-  except: { zh: '（{units}除外）', en: ' (not by {units})' },
+  except: { zh: '（{unit}除外）', en: ' (not by {unit})' },
+  exceptMany: { zh: '（提到的单位除外）', en: ' (not by units mentioned)' },
   noContact: { zh: '反映的内容提到了这个单位，不向其提供来电人', en: 'The report mentions this unit, so it gets no contact' },
 })
