@@ -5,7 +5,7 @@ import { look } from './picture.mjs'
 export default async function ({ url, context, signIn, test }) {
   const phone = '13800004321'
   const office = () => context({ viewport: { width: 1366, height: 768 } })
-  const [duty, leader] = await Promise.all(['duty2', 'leader'].map((name) => person(url, name)))
+  const [duty, colleague] = await Promise.all(['duty2', 'duty'].map((name) => person(url, name)))
 
   await test('the 31st matter in a row is not revealed, and the page says how long to wait', async () => {
     const ids = []
@@ -13,15 +13,15 @@ export default async function ({ url, context, signIn, test }) {
       const fields = { title: `来电${i}`, type: '01', reporter_phone: phone }
       ids.push((await duty('POST', '/records', { kind: 'event', fields })).body.id)
     }
+    for (const id of ids) await duty('POST', `/records/${id}/steps/file_only`, {}) // The desk reads an open matter's number unasked.
     const last = ids.pop()
-    await duty('POST', `/records/${last}/steps/file_only`, {})
-    const page = await signIn(await office(), 'leader', `/app/r/${last}`)
+    const page = await signIn(await office(), 'duty', `/app/r/${last}`)
     await page.getByRole('button', { name: '显示号码' }).first().click()
     const reason = page.locator('.reveal .chips button').first()
     await reason.waitFor()
     const answers = []
     const asked = { path: 'reporter_phone', reason: 'contact' }
-    for (const id of ids) answers.push((await leader('POST', `/records/${id}/reveal`, asked)).status)
+    for (const id of ids) answers.push((await colleague('POST', `/records/${id}/reveal`, asked)).status)
     assert(answers.indexOf(429) >= 30, `the box answers ${answers}`)
     await reason.click()
     await page.locator('.reveal .error', { hasText: /请 \d+ 秒后再看下一件/ }).waitFor()

@@ -27,7 +27,7 @@ export default async function ({ url, context, signIn, test }) {
   }
   await register({ title: '宅基地界址争议' })
   const { id } = await register({ title: '邻居砌墙吵架要动手', urgency: 'urgent', content: '邻居在巷道上砌墙，两家吵起来了，对方拿着铁锹。' })
-  await duty('POST', `/records/${id}/steps/dispatch`, { inputs: { to: police.code } })
+  await duty('POST', `/records/${id}/steps/dispatch`, { inputs: { to: police.code }, wording: '邻居砌墙吵架要动手，有人拿着铁锹。' })
   await duty('POST', `/records/${id}/steps/copy`, { inputs: { targets: [village.code] } })
   const desk = await signIn(await context(), 'duty', `/app/r/${id}`)
   await desk.setViewportSize({ width: 1366, height: 768 })
@@ -125,14 +125,14 @@ export default async function ({ url, context, signIn, test }) {
   await test('the leader answers a request in its banner, and a village passes a matter to a grid', async () => {
     const path = `/records/${(await register({ title: '村口路灯不亮', type: '01' })).id}`
     const cadre = await person(url, 'village')
-    await duty('POST', `${path}/steps/dispatch`, { inputs: { to: village.code } })
+    await duty('POST', `${path}/steps/dispatch`, { inputs: { to: village.code }, wording: '村口路灯不亮' })
     const { actions } = (await cadre('POST', `${path}/steps/sign`, {})).body
     const inputs = Object.fromEntries(actions.find((a) => a.step === 'ask_extension').asks.map((ask) => [ask.key, ask.value]))
     await cadre('POST', `${path}/steps/ask_extension`, { inputs: { ...inputs, reason: 'complex' }, note: '灯杆要订货' })
     const leader = await signIn(await context({ viewport: { width: 1366, height: 768 } }), 'leader', path.replace('/records', '/app/r'))
     const banner = leader.locator('.request', { hasText: '灯杆要订货' })
     await banner.getByRole('button', { name: '不同意申请' }).waitFor()
-    await offered(leader, '转为…')
+    await offered(leader, '抄告')
     await look(leader, 'request')
     const hands = await effort(leader)
     await leader.keyboard.press('Escape')

@@ -1,5 +1,6 @@
 // From the ringing telephone to the dispatch in one form, and steps with one click.
 import { accessible } from './accessible.mjs'
+import { today } from './clock.mjs'
 import { effort } from './effort.mjs'
 import { assert, choose, intercept, person, settled, until } from './kit.mjs'
 import { look, picture } from './picture.mjs'
@@ -360,6 +361,19 @@ export default async function ({ url, context, signIn, test }) {
     await submit.click()
     await notice(pocket, '已办理：报结果')
     await pocket.context().close()
+  })
+
+  await test('somebody on the roster reads no caller, and fetches the number to ring back', async () => {
+    const idOf = async (who) => (await (await person(url, who))('GET', '/session')).body.user.id
+    const shift = { date: today(), slot: 'night', start: Date.now() - 60_000, end: Date.now() + 3_600_000 }
+    await api('POST', '/records', { kind: 'shift', fields: { ...shift, leader: await idOf('leader'), assigned: [await idOf('safety')] } })
+    const page = await signIn(await context(), 'safety', `/app/r/${quarrel.id}`)
+    await page.getByRole('button', { name: '取号码回电' }).waitFor()
+    assert(!/赵|0777|无权查看/.test(await page.locator('.person').innerText()), await page.locator('.person').innerText())
+    await page.getByRole('button', { name: '取号码回电' }).click()
+    await page.locator('.reveal .chips button').first().click()
+    await page.locator(`.person a[href="tel:${phone}"]`).waitFor()
+    await page.context().close()
   })
 
   await test('one click never accepts a matter that may need protection', async () => {

@@ -51,7 +51,7 @@ export default async function ({ url, window, context, signIn, test }) {
     await officers[reader]('POST', `/records/${row.id}/steps/dispatch`, { inputs: { to: village } })
 
     const cadre = await signIn(await context(phone), 'village', `/m/#r/${row.id}`)
-    await cadre.getByText('电话和来件原文由值班室保管').waitFor()
+    await cadre.getByText('反映人的姓名和电话由综治中心保管').waitFor()
     assert(!/夏|0017/.test(await cadre.locator('main').innerText()), 'the village sees the reporter')
     assert(!/半年/.test(await cadre.locator('main').innerText()), 'the village reads the report itself')
     await desk.getByRole('button', { name: '转述给承办单位' }).click()

@@ -50,7 +50,7 @@ export const t = dictionary({
   'talk.showPhone': { zh: '显示号码', en: 'Show number' },
   'talk.ringBack': { zh: '取号码回电', en: 'Fetch the number to ring back' },
   'talk.closed': { zh: '不对您显示：{names}', en: 'Not shown to you: {names}' },
-  'talk.callerKept': { zh: '反映人的信息由值班室保管。', en: 'The desk keeps who reported this.' },
+  'talk.callerKept': { zh: '反映人的信息由综治中心保管。', en: 'The centre keeps who reported this.' },
   'talk.showName': { zh: '显示姓名', en: 'Show name' },
   'talk.showAddress': { zh: '显示地址', en: 'Show address' },
   'talk.caller': { zh: '反映人', en: 'Reporter' },
