@@ -14,33 +14,43 @@ import (
 // vouchers are the functions that make released text from a variable. Each says who confirmed the words, or why nobody typed them.
 var vouchers = map[string]string{
 	"core/view.ReleasedDigest":         "Somebody read this very story, and shared it.",
-	"core/lookup.WordingOf":            "The desk wrote or confirmed it for the unit.",
+	"core/protection.WordingOf":        "The desk wrote or confirmed it for the unit.",
+	"core/protection.Outgoing":         "It is the desk's wording, a topic, words of a fixed list, or the place of an emergency.",
+	"model/outward.Outgoing":           "It is the checked answer, or a fixed sentence.",
+	"model/outward.titleOfCentre":      "The centre typed, corrected or imported it.",
+	"feature/matterlist.checkedResult": "The centre typed or imported it, or verified it when the check had no text for outsiders.",
+	"model/task.remarkOf":              "The desk wrote it in a field which says that the chat group reads it.",
+	"model/integration.AsEntered":      "The system gets back what it sent.",
+	"feature/outbox.matterFor":         "A leader approved the column with a matter's number in another system.",
 	"feature/wall.words":               "The desk put the scene on the wall, or a sensor or an official warning wrote it.",
 	"feature/wall.example":             "Two people saw to it that a model case names nobody, and the second issued it.",
-	"core/view.ExportTitle":            "The matter was accepted under this title, or the desk worded it or its report.",
 	"feature/figures.forWall":          "The desk released these very words of the brief for the command room.",
-	"feature/matterlist.checkedResult": "The result was checked, or its kind has no check.",
 	"feature/matterlist.codedTexts":    "They are the number, the codes and the times of a list's row.",
 	"feature/matterlist.topicText":     "A topic is a word of a fixed list.",
 	"feature/callout.titleOf":          "Whoever calls out writes it for those who are called.",
 	"feature/citizens.linkText":        "A link is the portal's address, a drawn number and a key.",
 	"feature/citizens.linkOfTask":      "A link is the portal's address, a derived number and a key.",
-	"model/task.withoutCallers":        "The desk wrote it for the unit, or read it and sent it there.",
 	"feature/citizens.ownWords":        "The holder of the receipt typed them.",
 	"feature/citizens.addressedNote":   "The holder of the receipt typed it, or staff wrote it as a question for its reader.",
 	"feature/citizens.publicWords":     "Notices, covenants and services are written for the portal, and a firm reads its own name.",
 	"model/outward.Release":            "Somebody wrote it in the form's field for outsiders, and no check is outstanding.",
 	"model/integration.Values":         "They are the number, the codes and the times of a matter.",
-	"model/integration.AddTexts":       "A leader approved the columns for that system.",
 	"model/integration.Cell":           "A leader approved the fixed value with the columns.",
 	"feature/outbox.answerFor":         "The system gets back the number that it sent.",
 	"feature/sharing.cells":            "A leader approved the data set for that system, and a register holds no complaint.",
 }
 
-// outlets are the packages whose text leaves the pages on which the box checks who reads.
-var outlets = []string{
-	"feature/wall", "feature/callout", "feature/citizens", "feature/outbox", "feature/open311", "feature/sharing", "feature/matterlist",
-	"feature/tasks", "model/integration", "model/task",
+// indoors are the features and models whose text stays on pages and papers for which the box checks who reads.
+// Every other one is an outlet.
+var indoors = []string{
+	"feature/answers", "feature/archive", "feature/cases", "feature/conflicts", "feature/conversation", "feature/conversion",
+	"feature/duty", "feature/fieldwork", "feature/inbox", "feature/mediation", "feature/papers", "feature/personal", "feature/petitions",
+	"feature/responses", "feature/rewards", "feature/scans", "feature/sensors", "feature/tickets", "model/incident",
+}
+
+func isOutlet(pkg string) bool {
+	group := groupOf(pkg)
+	return (group == "feature" || group == "model") && !slices.Contains(indoors, strings.TrimPrefix(pkg, "node/internal/"))
 }
 
 // ownOpenings are the functions of outlets that open sealed text without releasing it, each with what becomes of the text.
@@ -59,7 +69,12 @@ var ownOpenings = map[string]string{
 	"feature/matterlist.peopleInFull":   "It belongs to the full export, which a second person agrees to.",
 	"feature/matterlist.resultOf":       "It belongs to the full export, unless checkedResult releases it.",
 	"feature/matterlist.settlementOf":   "It belongs to the full export, unless checkedResult releases it.",
-	"model/task.deskWords":              "BriefOf releases it through withoutCallers.",
+	"feature/tasks.offerRewording":      "The desk reads it in a form, and may send it as a wording.",
+	"model/outward.Open":                "It stays in the office, unless Release or Outgoing releases it.",
+	"model/outward.answerForOthers":     "Outgoing releases it.",
+	"model/outward.addSuccessors":       "It only decides whether this box can read an answer.",
+	"model/outward.Exported":            "It only decides whether the viewer's page shows an answer.",
+	"model/outward.isCutFromStory":      "It is compared.",
 	"feature/wall.masked":               "The desk reads it in the preview, and words releases it after that.",
 	"feature/outbox.outerNumber":        "It is compared, and answerFor releases it.",
 }
@@ -114,7 +129,7 @@ func TestOnlyListedFunctionsReleaseWords(t *testing.T) {
 func TestOutletsOpenTextOnlyToReleaseIt(t *testing.T) {
 	t.Parallel()
 	forbid(t, func(s source, decl ast.Decl) bool {
-		return slices.Contains(outlets, strings.TrimPrefix(s.pkg, "node/internal/")) && opens(s, decl) && !vouches(s, decl)
+		return isOutlet(s.pkg) && opens(s, decl) && !vouches(s, decl)
 	}, ownOpenings, "opens sealed text in an outlet; get it as a released.Text, or say in ownOpenings why it does not leave")
 }
 

@@ -9586,7 +9586,7 @@ export interface components {
         Matter: {
             /** @description Unix milliseconds. */
             changed_at: number;
-            /** @description What happened, without names and numbers. Released with the title. */
+            /** @description What this key entered, or else the desk's wording. */
             content?: string;
             /** @description The id of the matter into which it was merged or converted. */
             continued_in?: string;
@@ -9596,9 +9596,9 @@ export interface components {
             done: boolean;
             /** @description Its personal data was erased. Delete your copy. */
             erased?: boolean;
-            /** @description Its number in another system. Released with the title. */
+            /** @description Its number in another system, if this key entered it. */
             external_number?: string;
-            /** @description Codes, counts and masked names and telephones, by the keys of its kind's fields. */
+            /** @description Codes and counts by field. Names and telephones that this key entered are masked. */
             fields: {
                 [key: string]: unknown;
             };
@@ -9607,12 +9607,12 @@ export interface components {
             kind: string;
             /** @description The number that staff use. A mediation case or petition may get it only later. */
             number: string;
-            /** @description The answer for outsiders, or the checked result if none follows it. */
+            /** @description The checked answer for outsiders. */
             result?: string;
             /** @description One of the x-states of the kind's fields, such as EventFields. */
             state: string;
             state_title: string;
-            /** @description Missing until it is released; the manual's API guide says when. */
+            /** @description What this key entered, or else the desk's wording, or else the topic. */
             title?: string;
             /** @description The name of the office that works on it. */
             unit: string;

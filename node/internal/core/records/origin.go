@@ -131,3 +131,26 @@ const stepActivate = "activate"
 func ResponseLink(response envelope.RecordID) map[string]any {
 	return map[string]any{domain.InRecord: response.String(), domain.InRelation: RelationCauses, domain.InStep: stepActivate}
 }
+
+// LastChange returns the standing step that gave a field its value.
+func LastChange(r *domain.Record, path string) (domain.Entry, bool) {
+	for _, e := range slices.Backward(StandingSteps(r)) {
+		if slices.Contains(e.Changed, path) {
+			return e, true
+		}
+	}
+	return domain.Entry{}, false
+}
+
+// FirstValue returns a sealed field as the record was created with it, or nil.
+func FirstValue(r *domain.Record, path string) *envelope.SealedField {
+	if !slices.Contains(r.Steps[0].Changed, path) {
+		return nil
+	}
+	for _, e := range r.Steps[1:] {
+		if slices.Contains(e.Changed, path) {
+			return FullValue(e.WasSealed, path)
+		}
+	}
+	return FullValue(r.Sealed, path)
+}

@@ -17,38 +17,42 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/lib/seal"
 )
 
-// MaskPeople masks in some texts what the matters know of their people, and the names by which people introduce themselves.
-// A result may speak of any caller, so the people of merged duplicates and of a matter's origin are masked too.
-func MaskPeople(v *Viewer, matters []*domain.Record, texts ...*string) error {
-	masks := map[string]domain.Mask{}
-	for _, r := range slices.Compact(matters) {
-		if err := v.addPeople(masks, r); err != nil {
-			return err
-		}
+// WithoutPeople masks in a text all personal numbers, what some matters know of their people, and the names by which people
+// introduce themselves. It may speak of any caller, so the people of merged duplicates and of a matter's origin are masked too.
+func WithoutPeople(v *Viewer, text string, matters ...*domain.Record) (string, error) {
+	if start, cut := strings.CutSuffix(text, "…"); cut { // A number that was cut off would not be recognised.
+		text = strings.TrimRight(start, "0123456789０１２３４５６７８９ -") + "…"
+	}
+	all := slices.Clone(slices.Compact(matters))
+	for _, r := range all {
 		origin, _ := records.Origin(r)
 		for _, id := range slices.DeleteFunc(append([]envelope.RecordID{origin}, r.Children...), envelope.RecordID.IsZero) {
-			other, err := v.Box.Ledger.Record(id)
-			if err == nil {
-				err = v.addPeople(masks, other)
-			}
-			if err != nil && !errors.Is(err, errs.ErrNotFound) {
-				return err
+			if other, err := v.Box.Ledger.Record(id); err == nil {
+				all = append(all, other)
+			} else if !errors.Is(err, errs.ErrNotFound) {
+				return "", err
 			}
 		}
 	}
-	for _, text := range texts {
-		for _, name := range deidentify.Speakers(*text) {
-			masks[name] = domain.MaskName
+	masks := map[string]domain.Mask{}
+	for _, r := range all {
+		var err error
+		if !v.Access(r).Reporter { // Even a masked form would tell who it is.
+			text, err = v.Box.Protection.WithoutReporter(r, text)
 		}
+		if err = errors.Join(err, v.addPeople(masks, r)); err != nil {
+			return "", err
+		}
+	}
+	for _, name := range deidentify.Speakers(text) {
+		masks[name] = domain.MaskName
 	}
 	// The longest value goes first, so that a shorter one within it leaves no rest.
 	longestFirst := func(a, b string) int { return cmp.Or(len(b)-len(a), strings.Compare(a, b)) }
 	for _, value := range slices.SortedFunc(maps.Keys(masks), longestFirst) {
-		for _, text := range texts {
-			*text = strings.ReplaceAll(*text, value, domain.MaskValue(masks[value], value))
-		}
+		text = strings.ReplaceAll(text, value, domain.MaskValue(masks[value], value))
 	}
-	return nil
+	return domain.MaskText(text), nil
 }
 
 // addPeople notes the names, numbers and home addresses of a matter with their masks.

@@ -32,7 +32,7 @@ func (s *service) declare(v *view.Viewer, f lookup.Found, out *api.Record) error
 	for i := range f.Def.Steps {
 		step := &f.Def.Steps[i]
 		at := slices.IndexFunc(out.Actions, func(a api.Action) bool { return a.Step == step.ID })
-		switch occasion := m.occasion(step); {
+		switch occasion := m.occasion(v.Policy, v.Caller, step); {
 		case at >= 0 && m.checks(v.Policy, v.Caller, step):
 			out.Actions[at].Answer = check
 		case occasion == outward.None:
@@ -53,7 +53,7 @@ func (s *service) declare(v *view.Viewer, f lookup.Found, out *api.Record) error
 	}
 	// A case from before rules level 4 has no step for a mistake. Its form withdraws it with the text of that step.
 	cancel := &domain.Step{ID: "cancel", Effect: domain.Move, To: records.StateCancelled}
-	if _, has := f.Def.Step(cancel.ID); !has && f.Def.ID == records.KindMediation && m.occasion(cancel) == outward.End {
+	if _, has := f.Def.Step(cancel.ID); !has && f.Def.ID == records.KindMediation && m.occasion(v.Policy, v.Caller, cancel) == outward.End {
 		out.PlannedAnswers[cancel.ID] = *m.answer(v, outward.End, m.template(v, cancel, outward.End))
 	}
 	return nil
@@ -63,7 +63,7 @@ func (s *service) check(v *view.Viewer, m *situation) (*api.ActionAnswer, error)
 	occasion := m.checkedOccasion()
 	text, err := s.proposal(v, m)
 	if err == nil && occasion != outward.Reply {
-		text, err = s.withoutPeople(m, text, m.shares())
+		text, err = s.withoutPeople(m, text, m.shares() || m.forLedgers())
 	}
 	if err == nil && !v.Access(m.r).Contact {
 		text, err = s.app.Records.Protection.WithoutReporter(m.r, text)
@@ -85,6 +85,8 @@ func (m *situation) verifies(v *view.Viewer) bool {
 
 func (m *situation) sendTitle(v *view.Viewer) string {
 	switch {
+	case m.forLedgers():
+		return v.Say("对外的办理结果", "Result for outsiders")
 	case len(m.told.Waiting) > 0:
 		return v.Say("核对答复", "Check the answer")
 	case m.told.Ending != nil && m.told.Final == nil:
@@ -96,6 +98,8 @@ func (m *situation) sendTitle(v *view.Viewer) string {
 func (m *situation) answer(v *view.Viewer, occasion outward.Occasion, t template) *api.ActionAnswer {
 	a := &api.ActionAnswer{Text: t.text, From: t.from, Required: m.requires(occasion), Alone: m.restricted || m.shares() || m.firm}
 	switch {
+	case m.forLedgers():
+		a.Title = v.Say("导出的台账和其他系统会看到这段话", "Exported ledgers and other systems will have this")
 	case m.firm:
 		a.Title = v.Say("企业会看到这段话", "The firm will read this")
 	case m.ticket && occasion == outward.End:

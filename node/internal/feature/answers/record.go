@@ -37,9 +37,12 @@ func (s *service) record(p *policy.Policy, d *matter.Draft, r *domain.Record, in
 		return mark, refuseText(in)
 	}
 	mark = marks.AnswerMark{State: marks.AnswerOmitted, Restricted: m.restricted, After: len(r.Steps)}
-	occasion, checks := m.occasion(step), sends || m.checks(p, d.Caller, step)
+	occasion, checks := m.occasion(p, d.Caller, step), sends || m.checks(p, d.Caller, step)
 	if checks {
 		occasion = m.checkedOccasion()
+	}
+	if occasion == outward.None && m.forLedgers() && step.ID != "verify" { // Its mark tells a check from one of an earlier release.
+		return marks.AnswerMark{}, refuseText(in)
 	}
 	if occasion == outward.None {
 		err = refuseText(in)

@@ -25,14 +25,14 @@ type situation struct {
 	related               []*domain.Record // the matters of all readers
 }
 
-// situationOf returns nil for a matter that no outsider follows.
+// situationOf returns nil for a matter that no outsider follows, unless ledgers and platforms need its result.
 func (s *service) situationOf(def *domain.Definition, r *domain.Record) (*situation, error) {
 	if !slices.Contains(kinds, def.ID) || r.Erased || r.Refused {
 		return nil, nil
 	}
 	m := &situation{def: def, r: r, restricted: released.Withheld(def, r), firm: def.ID == outward.KindHazard && r.Has("unit"+domain.RefID)}
 	err := s.addReaders(m, r, true, true)
-	if err != nil || !m.citizen && !m.ticket && !m.firm && m.merged == 0 {
+	if err != nil || !m.citizen && !m.ticket && !m.firm && m.merged == 0 && !m.forLedgers() {
 		return nil, err
 	}
 	m.told, err = s.reader.Read(def, r)
@@ -78,13 +78,22 @@ func (m *situation) hasReaders() bool {
 	return m.citizen || m.ticket || m.shares() || m.firm && outward.IsOrdered(m.r)
 }
 
+// forLedgers reports whether a text would only be the result in exports and for other systems. It is offered, and never owed.
+func (m *situation) forLedgers() bool {
+	return !m.hasReaders() && !m.restricted && m.isUnderDesk()
+}
+
+// isUnderDesk reports whether matters of this kind are dispatched to units, whose words the desk checks.
+func (m *situation) isUnderDesk() bool {
+	return m.def.ID == records.KindEvent || m.def.ID == records.KindPetition
+}
+
 func (m *situation) owed() bool { return m.hasReaders() && m.told.Owed() }
 
-// speaksForOffice reports whether somebody's words leave without a second reading. Only events and petitions are dispatched to units
-// under a desk, and the desk may be unable to read a restricted one.
+// speaksForOffice reports whether somebody's words leave without a second reading. The desk may be unable to read a restricted matter.
 func (m *situation) speaksForOffice(p *policy.Policy, c policy.Caller) bool {
 	switch {
-	case m.restricted || m.def.ID != records.KindEvent && m.def.ID != records.KindPetition:
+	case m.restricted || !m.isUnderDesk():
 		return true
 	case p.Runs(c, m.r.Custodian), m.r.Offer != nil && p.Runs(c, m.r.Offer.To):
 		return true
@@ -94,14 +103,15 @@ func (m *situation) speaksForOffice(p *policy.Policy, c policy.Caller) bool {
 }
 
 // recordsForUnit reports whether the desk only writes down a unit's result, which then waits as the unit's own would.
+// Ledgers and platforms get no answer before the check anyway.
 func (m *situation) recordsForUnit(p *policy.Policy, c policy.Caller, step *domain.Step) bool {
-	return !m.restricted && matter.OnBehalf(p, c, m.def, step, m.r)
+	return !m.restricted && !m.forLedgers() && matter.OnBehalf(p, c, m.def, step, m.r)
 }
 
 // maySend reports whether somebody may take stepSend: to give an answer that is owed, or to correct the last one.
 func (m *situation) maySend(p *policy.Policy, c policy.Caller) bool {
 	note, known := m.def.Step(stepNote)
-	if !known || !m.hasReaders() || !m.told.Owed() && m.told.Ending == nil && !m.firm || !m.speaksForOffice(p, c) ||
+	if !known || !m.hasReaders() && !m.forLedgers() || !m.told.Owed() && m.told.Ending == nil && !m.firm || !m.speaksForOffice(p, c) ||
 		lookup.See(p, c.Subject, m.def, m.r).Sight < domain.SightText || !policy.MayTake(p, c, m.def, note, m.r) {
 		return false
 	}
@@ -114,14 +124,15 @@ func (m *situation) maySend(p *policy.Policy, c policy.Caller) bool {
 
 // checks reports whether a step is the desk's check of an answer that has not left.
 func (m *situation) checks(p *policy.Policy, c policy.Caller, step *domain.Step) bool {
-	return (step.ID == "verify" || step.ID == "close") && m.told.Ending != nil && m.owed() && m.maySend(p, c)
+	return (step.ID == "verify" || step.ID == "close") && m.told.Ending != nil && m.told.Owed() && m.maySend(p, c)
 }
 
 // occasion returns why a step has a text for this matter's readers.
-func (m *situation) occasion(step *domain.Step) outward.Occasion {
+func (m *situation) occasion(p *policy.Policy, c policy.Caller, step *domain.Step) outward.Occasion {
 	occasion := outward.OccasionOf(m.def, step, m.r.State)
 	switch {
 	case occasion == outward.Order:
+	case occasion == outward.End && m.forLedgers() && step.Takes(outward.ResultField(m.def)) && m.speaksForOffice(p, c):
 	case !m.hasReaders():
 		return outward.None
 	case occasion != outward.End && !m.citizen && !m.firm && !m.shares(): // A ticket gets its final answer only.

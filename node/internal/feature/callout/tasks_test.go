@@ -62,7 +62,7 @@ func TestOnlyTheContactOfAUnitWithoutLoginsGetsATask(t *testing.T) {
 	w.Advance(time.Minute)
 	w.Stop()
 	w.Start()
-	if w.Advance(time.Minute); w.sms.got() != 1 || w.sms.got(contactPhone, r.Number, "张家的墙倒了", "已办好") != 1 {
+	if w.Advance(time.Minute); w.sms.got() != 1 || w.sms.got(contactPhone, r.Number, "枫源村 房屋安全", "已办好") != 1 || w.sms.got("张家") != 0 {
 		t.Fatalf("%q", w.sms.requests)
 	}
 	w.expectShown(r, "已提交")
@@ -73,7 +73,7 @@ func TestATaskWaitsForTheMorningAndAnEmergencyDoesNot(t *testing.T) {
 	w := withContacts(t)
 	w.Advance(13 * time.Hour)
 	r, urgent := sendUnit(w.Box, fixture.Station, object{}), sendUnit(w.Box, fixture.Station, object{"urgency": "emergency"})
-	if w.RunUntilIdle(); w.sms.got(contactPhone, urgent.Number, "特急", "张家的墙倒了") != 1 || w.reply(contactPhone, w.lastCode()+"已办好") != 0 {
+	if w.RunUntilIdle(); w.sms.got(contactPhone, urgent.Number, "特急", "房屋安全：墙倒") != 1 || w.reply(contactPhone, w.lastCode()+"已办好") != 0 {
 		t.Fatalf("%q", w.sms.requests)
 	}
 	w.expectText("已转值班员处理")

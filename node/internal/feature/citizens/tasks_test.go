@@ -34,7 +34,7 @@ func (w *linkedTown) dispatch(fields map[string]any) *sentTask {
 		all[key] = value
 	}
 	s := &sentTask{linkedTown: w, r: w.MustCreate("duty", "event", "register", all)}
-	s.take("dispatch", matter.Input{Inputs: map[string]any{"to": fixture.Village}, Note: "她爱告状"})
+	s.take("dispatch", matter.Input{Inputs: map[string]any{"to": fixture.Village}, Note: "她爱告状", Wording: "老桥东头的路灯不亮"})
 	return s.copied()
 }
 
@@ -207,7 +207,10 @@ func TestThePageSaysThatTheBoxIsNotReached(t *testing.T) {
 func TestTheDeskChangesWhatTheGroupReads(t *testing.T) {
 	t.Parallel()
 	s := newLinkedTown(t).dispatch(nil)
-	s.expect(s.page("duty", s.r).Wording.Text, "路灯不亮，电话***")
+	s.expect(s.page("duty", s.r).Wording.Text, "老桥东头的路灯不亮", "电话")
+	s.take("amend", matter.Input{Fields: map[string]any{"content": "补记：她是7号的骆彩凤", "place": "骆彩凤家门口"},
+		Inputs: map[string]any{"reason": "supplement"}})
+	s.expect(s.shown(), "老桥东头的路灯不亮", "骆彩凤")
 	s.take("reword", matter.Input{Wording: "是老桥西头那一盏"})
 	now := s.copied()
 	if s.expect(now.message, "老桥西头", "东头"); now.token != s.token {
@@ -252,17 +255,12 @@ func TestAnswersByLinkAreScreened(t *testing.T) {
 		list, err := s.Views.Alarms(s.People["duty"])
 		return err == nil && slices.ContainsFunc(list.Items, func(a api.Alarm) bool { return a.Record == s.r.ID.String() && a.Level == 1 })
 	})
-	s.press("done", "text", "灯修好了。我要举报村主任贪污了路灯款", "pictures", picture(t))
-	s.await("the accusation is held with its picture", func() bool {
-		held := false
-		s.must(s.Ledger.Refresh())
-		s.must(s.Matters.EachCopy(s.r.ID, func(r *domain.Record) error {
-			held = r.Text("restricted") == "informer" && len(r.Files) == 1
-			return nil
-		}))
-		return held
-	})
-	if result := records.Text(s.page("cadre", s.r).Fields["result"].V); result != "灯修好了。" || len(s.now().Files) > 0 {
-		t.Errorf("the village reads %q and %d pictures", result, len(s.now().Files))
+	const said = "灯修好了。我要举报村主任贪污了路灯款"
+	s.press("done", "text", said, "pictures", picture(t))
+	s.await("the answer is there with its picture", func() bool { return len(s.now().Files) == 1 })
+	for who, want := range map[string]string{"duty": said, "cadre": ""} {
+		if result := records.Text(s.page(who, s.r).Fields["result"].V); result != want {
+			t.Errorf("%s reads %q, want %q", who, result, want)
+		}
 	}
 }

@@ -9,6 +9,7 @@ import (
 	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/node/api"
 	"github.com/fengqiao/fengqiao/node/domain"
+	"github.com/fengqiao/fengqiao/node/internal/app"
 	"github.com/fengqiao/fengqiao/node/internal/core/figure"
 	"github.com/fengqiao/fengqiao/node/internal/core/ledger"
 	"github.com/fengqiao/fengqiao/node/internal/core/lookup"
@@ -20,6 +21,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/lib/errs"
 	"github.com/fengqiao/fengqiao/node/internal/lib/topic"
 	"github.com/fengqiao/fengqiao/node/internal/model/meeting"
+	"github.com/fengqiao/fengqiao/node/internal/model/outward"
 )
 
 // mostNamed is how many matters of one list a meeting gets through.
@@ -93,8 +95,8 @@ func (w *briefing) name(f lookup.Found, row api.RecordRow) (meeting.BriefMatter,
 	if topics.Public != "" && topics.Public != topic.Other {
 		out.Topic = w.view.Label(topic.Table, topics.Public)
 	}
-	title, err := view.ExportTitle(w.view, f, row.Title)
-	out.Title = title.String()
+	said, err := outward.NewReader(w.app, app.SameComplaint).Exported(w.view, f)
+	out.Title = said.Title.String()
 	return out, err
 }
 

@@ -16,7 +16,6 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
 	"github.com/fengqiao/fengqiao/node/internal/core/released"
 	"github.com/fengqiao/fengqiao/node/internal/core/route"
-	"github.com/fengqiao/fengqiao/node/internal/core/view"
 	"github.com/fengqiao/fengqiao/node/internal/lib/errs"
 	"github.com/fengqiao/fengqiao/node/internal/lib/seal"
 	"github.com/fengqiao/fengqiao/node/internal/lib/sheet"
@@ -133,7 +132,7 @@ func cellsOf(texts []exportText) []sheet.Cell {
 	return cells
 }
 
-// exportRow fills exportColumns and workColumns. It is the same for every caller, because a file travels.
+// exportRow fills exportColumns and workColumns. A file travels, so it has only released words.
 // A withheld matter stands by number, type, state and clock.
 func (v *viewer) exportRow(f lookup.Found) ([]exportText, error) {
 	row, err := v.view.Row(f)
@@ -147,7 +146,7 @@ func (v *viewer) exportRow(f lookup.Found) ([]exportText, error) {
 		texts[cellTitle] = released.Say[released.Export](v.view.Lang, "%s（限制知悉）", "%s (restricted)").Fill(kind)
 		return texts[:cellsOfWithheld], nil
 	}
-	title, err := view.ExportTitle(v.view, f, row.Title)
+	said, err := v.exportedWords(f)
 	if err != nil {
 		return nil, err
 	}
@@ -155,9 +154,9 @@ func (v *viewer) exportRow(f lookup.Found) ([]exportText, error) {
 	if err != nil {
 		return nil, err
 	}
-	texts[cellTitle] = cmp.Or(title, texts[cellTitle])
+	texts[cellTitle] = cmp.Or(said.Title, texts[cellTitle])
 	texts[cellNames], texts[cellPhones] = released.Join("、", names...), released.Join("、", phones...)
-	work, err := v.workTexts(f, title)
+	work, err := v.workTexts(f, said.Title)
 	return append(texts, work...), err
 }
 

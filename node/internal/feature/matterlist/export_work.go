@@ -8,14 +8,17 @@ import (
 	"strings"
 
 	"github.com/fengqiao/fengqiao/node/domain"
+	"github.com/fengqiao/fengqiao/node/internal/app"
 	"github.com/fengqiao/fengqiao/node/internal/core/agreements"
 	"github.com/fengqiao/fengqiao/node/internal/core/lookup"
+	"github.com/fengqiao/fengqiao/node/internal/core/marks"
 	"github.com/fengqiao/fengqiao/node/internal/core/protection"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
 	"github.com/fengqiao/fengqiao/node/internal/core/released"
 	"github.com/fengqiao/fengqiao/node/internal/core/view"
 	"github.com/fengqiao/fengqiao/node/internal/lib/errs"
 	"github.com/fengqiao/fengqiao/node/internal/lib/topic"
+	"github.com/fengqiao/fengqiao/node/internal/model/outward"
 )
 
 // workColumns make a list a ledger. They come last, because programs may read the other columns by their position.
@@ -63,13 +66,40 @@ func (v *viewer) topicText(f lookup.Found, title exportText) (exportText, error)
 	return released.Coded[released.Export](v.view.Label(topic.Table, topics.Public)), err
 }
 
-// checkedResult returns the result of the matter in which the work on f was done.
+func (v *viewer) exportedWords(f lookup.Found) (outward.Outgoing[released.Export], error) {
+	return outward.NewReader(v.app, app.SameComplaint).Exported(v.view, f)
+}
+
+// checkedResult returns the answer of the matter in which the work on f was done. Without one, the centre's own words count.
 func (v *viewer) checkedResult(f, worked lookup.Found, result records.Result) (exportText, error) {
-	words, err := v.resultOf(worked, result)
-	if err == nil {
-		words, err = view.WithoutPeople(v.view, words, f.Record, worked.Record)
+	def, r := worked.Def, worked.Record
+	said, err := v.exportedWords(worked)
+	if err != nil {
+		return exportText{}, err
 	}
-	return released.Confirmed[released.Export](protection.HideNumbers(words)), err
+	if said.Told.Final == nil && !said.Told.Declined() && isResultOfCentre(worked, result) {
+		words, err := v.resultOf(worked, result)
+		if err == nil {
+			words, err = view.WithoutPeople(v.view, words, f.Record, r)
+		}
+		return released.Confirmed[released.Export](protection.HideNumbers(words)), err
+	}
+	outcome := released.Field[released.Export](v.view, def, r, def.Search.Outcome)
+	if def.Family == domain.FamilyMediation {
+		return released.Join("\n", outcome, said.Answer), nil
+	}
+	return cmp.Or(said.Answer, outcome, released.State[released.Export](def, result.Step.To, v.view.Lang)), nil
+}
+
+// isResultOfCentre reports whether the centre typed or imported the words of a result. It also holds for words that were verified
+// under an earlier release, whose check had no text for outsiders and left no mark.
+func isResultOfCentre(f lookup.Found, result records.Result) bool {
+	written := result.Step
+	if words, has := result.Text(f.Def, f.Record); has && words.Path != domain.InNote {
+		written, _ = records.LastChange(f.Record, words.Path)
+	}
+	verified := records.LastStep(f.Record, "verify")
+	return protection.ByCentre(f.Record, written) || verified.At > 0 && verified.At >= written.At && marks.AnswerOf(verified).State == ""
 }
 
 // workedOn returns the matter that took the place of f if the viewer may read it, and otherwise f.

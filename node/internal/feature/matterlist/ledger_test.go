@@ -5,6 +5,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/fengqiao/fengqiao/node/api"
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/core/lookup"
 	"github.com/fengqiao/fengqiao/node/internal/core/matter"
@@ -35,6 +36,8 @@ func play(b *apptest.Box, r *domain.Record, steps string) *domain.Record {
 			}
 			r = b.MustRecord(r.ID)
 			continue
+		case "check":
+			step, in.Answer = "verify", new(offeredAnswer(b, r))
 		case "take_back":
 			in.Note = "why"
 		case "rate":
@@ -45,9 +48,25 @@ func play(b *apptest.Box, r *domain.Record, steps string) *domain.Record {
 	return r
 }
 
+// offeredAnswer returns the text with which the desk's check of a result begins.
+func offeredAnswer(b *apptest.Box, r *domain.Record) string {
+	b.T.Helper()
+	page, err := b.View(b.People["duty"], r.ID)
+	at := slices.IndexFunc(page.Actions, func(a api.Action) bool { return a.Step == "verify" })
+	if err != nil || at < 0 || page.Actions[at].Answer == nil {
+		b.T.Fatalf("the check offers no text: %v", err)
+	}
+	return page.Actions[at].Answer.Text
+}
+
 func expectSheet(b *apptest.Box, r *domain.Record, has, lacks []string) {
 	b.T.Helper()
-	_, cells := export(b, "duty", matterlist.ListExportInput{Title: "台账", IDs: []string{r.ID.String()}})
+	expectSheetOf(b, "duty", r, has, lacks)
+}
+
+func expectSheetOf(b *apptest.Box, who string, r *domain.Record, has, lacks []string) {
+	b.T.Helper()
+	_, cells := export(b, who, matterlist.ListExportInput{Title: "台账", IDs: []string{r.ID.String()}})
 	for _, text := range slices.Concat(has, lacks) {
 		if found := strings.Contains(cells, text); found != slices.Contains(has, text) {
 			b.T.Errorf("%q in the sheet of %s: %v", text, r.Number, found)
@@ -68,7 +87,7 @@ func countedFor(b *apptest.Box, figure, unit string) (n int) {
 const (
 	signed   = "duty.station station.sign "
 	resolved = signed + "station.resolve "
-	closed   = " duty.verify duty.close"
+	closed   = " duty.check duty.close"
 )
 
 func TestListSheetAndFiguresNameTheSameUnit(t *testing.T) {
@@ -150,25 +169,52 @@ func TestImportedMattersKeepTheirUnit(t *testing.T) {
 	}
 }
 
-func TestACutTitleLeavesOnceTheMatterIsAccepted(t *testing.T) {
+func TestATitleLeavesOnlyIfTheCentreWroteIt(t *testing.T) {
 	t.Parallel()
 	b := apptest.New(t)
 	const title = "邻居司马青云患精神病"
-	for _, c := range []struct{ who, step, content, accepts string }{
-		{"grid", "report", "", "duty.accept"},
-		{"duty", "report", title + "，住后山12号", "duty.accept"},
-		{"grid", "record", "住后山12号", "duty.verify"},
-	} {
-		fields := values{"title": title, "type": "01", "village": fixture.Village, "content": c.content, "result": "已劝回"}
-		if c.step == "report" {
-			delete(fields, "result")
-		}
-		r := b.MustCreate(c.who, "event", c.step, fields)
-		expectSheet(b, r, []string{"民生服务"}, []string{"司马青云", "后山", "已劝回"})
-		expectSheet(b, play(b, r, c.accepts), []string{title}, []string{"后山"})
+	fields := func(content string) values {
+		return values{"title": title, "type": "01", "village": fixture.Village, "content": content}
 	}
-	rejected := b.MustCreate("grid", "event", "report", values{"title": title, "type": "01", "village": fixture.Village})
+	ticket, err := b.TakeIn(b.Ledger.OwnCaller(), fields("住后山12号，夜里总敲我家门"))
+	fixture.Must(t, err)
+	for _, r := range []*domain.Record{ticket, b.MustCreate("grid", "event", "report", fields("")),
+		b.MustCreate("duty", "event", "report", fields(title+"，住后山12号"))} {
+		r = play(b, r, "duty.accept")
+		expectSheet(b, r, []string{"民生服务"}, []string{"司马青云", "后山"})
+		r = b.Take("duty", r, "amend", matter.Input{Fields: values{"title": "夜间敲门"}, Inputs: values{"reason": "typo"}})
+		expectSheet(b, r, []string{">夜间敲门<"}, []string{"司马青云", "后山"})
+	}
+	rejected := b.MustCreate("grid", "event", "report", fields(""))
 	expectSheet(b, play(b, rejected, "duty.reject"), []string{"why reject"}, []string{"司马青云"})
+}
+
+func TestNobodyExportsMoreThanTheirPageShows(t *testing.T) {
+	t.Parallel()
+	b := apptest.New(t)
+	r := play(b, b.MustCreate("duty", "event", "register", values{"title": "张建国的儿子辍学", "type": "01", "village": fixture.Village,
+		"reporter_name": "张建国", "reporter_phone": "13800001234"}), "duty.station")
+	expectSheet(b, r, []string{"张**的儿子辍学", "138****1234"}, []string{"张建国"})
+	expectSheetOf(b, "leader", r, []string{"反映人的儿子辍学"}, []string{"张", "138*"})
+	expectSheetOf(b, "station", r, []string{r.Number}, []string{"张", "138*", "儿子"})
+}
+
+func TestAUnitsResultLeavesOnlyAsTheCheckedAnswer(t *testing.T) {
+	t.Parallel()
+	b := apptest.New(t)
+	reported := func() *domain.Record {
+		return play(b, b.MustCreate("duty", "event", "register", values{"title": "堆物", "type": "01"}), resolved)
+	}
+	r := play(b, reported(), "duty.verify duty.close")
+	expectSheet(b, r, nil, []string{"done by"})
+	expectSheet(b, b.Take("duty", r, "send_answer", matter.Input{Answer: new("已清走")}), []string{">已清走<"}, []string{"done by"})
+
+	declined := play(b, b.MustCreate("duty", "event", "register", values{"title": "堆物", "type": "01"}), signed+"duty.resolve")
+	expectSheet(b, b.Take("duty", declined, "verify", matter.Input{Answer: new("")}), nil, []string{"done by"})
+
+	// An earlier release verified without a text for outsiders.
+	r, b.Matters.StepHooks.Answer = reported(), nil
+	expectSheet(b, play(b, r, "duty.verify"), []string{">done by station<"}, nil)
 }
 
 func TestTheFullExportHasWhatTheOrdinaryOneLacks(t *testing.T) {

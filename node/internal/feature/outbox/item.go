@@ -29,6 +29,8 @@ type item struct {
 	// and the time at which the matter was last renumbered, if it was.
 	number     string
 	renumbered int64
+	// follows is set if the system has the matter without a wording, and now gets it with one.
+	follows bool
 }
 
 func sendsOnce(s *integration.System) bool {
@@ -53,8 +55,8 @@ func (it *item) id(s *integration.System) string {
 		id += "_" + it.number
 	}
 	switch {
-	case withoutTexts(it.digest):
-		return id + "_entry"
+	case it.follows:
+		return id + "_worded"
 	case sendsOnce(s):
 		return id
 	}
@@ -101,8 +103,17 @@ func (b *Outbox) itemOf(s *integration.System, id envelope.RecordID) (*item, err
 	if s.Sends == integration.SendsAnswers { // verifying and filing change the state, not the answer
 		sum = sha256.Sum256(fmt.Appendf(nil, "%q%d%s", values["result"], ended.At, values[keyInterim]))
 	}
-	if it.digest = hex.EncodeToString(sum[:8]); textsWait(s, def, r) {
-		it.digest = entryPrefix + it.digest
+	it.digest = hex.EncodeToString(sum[:8])
+	if s.Sends == integration.SendsReported && slices.ContainsFunc(s.Out(), takesWording) {
+		sent, _, err := b.outcome(s, settled, id)
+		if err != nil {
+			return nil, err
+		}
+		if values[keyWording].IsEmpty() {
+			it.digest = unwordedPrefix + it.digest
+		} else {
+			it.follows = isUnworded(sent.Digest)
+		}
 	}
 	if sendsOnce(s) && slices.ContainsFunc(s.Out(), func(c integration.Column) bool { return c.Key == "number" }) {
 		sum := sha256.Sum256([]byte(r.Number))
@@ -147,19 +158,15 @@ func (b *Outbox) causeOf(s *integration.System, r *domain.Record) (cause envelop
 	return cause, nil
 }
 
-// entryPrefix marks the digest of a row that was sent on entry, before its texts.
-const entryPrefix = "e-"
+// unwordedPrefix marks the digest of a row that was sent before the desk had worded its matter.
+const unwordedPrefix = "e-"
 
-func withoutTexts(digest string) bool { return strings.HasPrefix(digest, entryPrefix) }
+func isUnworded(digest string) bool { return strings.HasPrefix(digest, unwordedPrefix) }
 
-// textsWait reports whether a matter goes to a system without its texts for now.
-func textsWait(s *integration.System, def *domain.Definition, r *domain.Record) bool {
-	hasTexts := slices.ContainsFunc(s.Out(), func(c integration.Column) bool { return slices.Contains(textKeys, c.Key) })
-	waits := s.TextsWait && s.Sends == integration.SendsReported && hasTexts
-	return waits && !released.Accepted(def, r) && r.Steps[0].To != "self_resolved" // That has no acceptance to wait for.
-}
+// keyWording is no column. Its value is empty until the desk has worded a matter.
+const keyWording = "wording"
 
-var textKeys = []string{"title", "content", "result"}
+func takesWording(c integration.Column) bool { return c.Key == "title" || c.Key == "content" }
 
 func (b *Outbox) matterFor(s *integration.System, def *domain.Definition, r *domain.Record) (map[string]integration.Text, error) {
 	if r.Custodian != s.Tenant || !slices.Contains(s.Kinds, def.ID) || r.Import != "" && !records.IsOpen(def, r) ||
@@ -174,12 +181,18 @@ func (b *Outbox) matterFor(s *integration.System, def *domain.Definition, r *dom
 		return nil, nil
 	}
 	values, err := b.integrations.Values(def, r)
-	if err == nil && s.Sends != integration.SendsChanges {
-		err = b.integrations.AddTexts(values, def, r, s.TextsWait)
+	if err != nil || s.Sends == integration.SendsChanges {
+		return values, err
 	}
-	if textsWait(s, def, r) {
-		maps.DeleteFunc(values, func(key string, _ integration.Text) bool { return slices.Contains(textKeys, key) })
+	said, err := b.reader().Outgoing[released.System](def, r)
+	if err != nil {
+		return nil, err
 	}
+	if values["title"], values["content"], values["result"] = said.Title, said.Story, said.Answer; said.Worded {
+		values[keyWording] = said.Story
+	}
+	outer, err := b.app.Records.Carry(r, b.integrations.OtherSystems).Values(integration.FieldNumber)
+	values["outer_number"] = released.Confirmed[released.System](records.Text(outer[integration.FieldNumber]))
 	return values, err
 }
 
@@ -226,13 +239,12 @@ func (b *Outbox) answerFor(s *integration.System, def *domain.Definition, r *dom
 	if withheld {
 		values = map[string]integration.Text{"number": values["number"], "state": values["state"], "done_at": values["done_at"],
 			"unit": values["township"]}
-	} else if err := b.integrations.AddTexts(values, leadDef, lead, false); err != nil {
-		return nil, err
-	}
-	for _, key := range []string{"title", "content"} {
-		if lead != r || slices.ContainsFunc(r.Steps[1:], func(e domain.Entry) bool { return slices.Contains(e.Changed, key) }) {
-			delete(values, key) // These are another caller's words, or the office's own.
+	} else {
+		own, err := b.integrations.AsEntered(def, r, domain.FieldTitle, "content")
+		if err != nil {
+			return nil, err
 		}
+		maps.Copy(values, own)
 	}
 	values["outer_number"], values["result"] = released.Confirmed[released.System](number), answer
 	if lead.State == "resolved" || lead.State == "self_resolved" { // The office's own check is none of the source's business.

@@ -324,8 +324,7 @@ func (b *Outbox) due(s *integration.System, it *item) (bool, error) {
 		return false, nil
 	}
 	sent, wasSent, err := b.outcome(s, settled, it.matter)
-	textsFollow := withoutTexts(sent.Digest) && !withoutTexts(it.digest)
-	if err != nil || wasSent && (sent.Digest == it.digest || sendsOnce(s) && !textsFollow && !it.renumberedSince(sent)) {
+	if err != nil || wasSent && (sent.Digest == it.digest || sendsOnce(s) && !it.follows && !it.renumberedSince(sent)) {
 		return false, err
 	}
 	turnedDown, wasRefused, err := b.outcome(s, refused, it.matter)

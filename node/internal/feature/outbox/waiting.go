@@ -154,7 +154,7 @@ func (b *Outbox) sentTo(r *domain.Record) (out []domain.Text, err error) {
 	systems, err := b.integrations.Systems()
 	for _, s := range systems {
 		sent, there, failed := b.outcome(s, settled, r.ID)
-		if err = errors.Join(err, failed); !there || sent.GivenUp || withoutTexts(sent.Digest) || s.Sends == integration.SendsChanges {
+		if err = errors.Join(err, failed); !there || sent.GivenUp || isUnworded(sent.Digest) || s.Sends == integration.SendsChanges {
 			continue
 		}
 		if !answers(s) || r.Erased { // the source knows its own ticket

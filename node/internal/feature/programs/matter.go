@@ -2,14 +2,11 @@ package programs
 
 import (
 	"cmp"
-	"maps"
 	"slices"
-	"strings"
 
 	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/core/facts"
-	"github.com/fengqiao/fengqiao/node/internal/core/marks"
 	"github.com/fengqiao/fengqiao/node/internal/core/policy"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
 	"github.com/fengqiao/fengqiao/node/internal/core/released"
@@ -34,14 +31,15 @@ type Matter struct {
 	ContinuedIn string `json:"continued_in,omitempty" description:"The id of the matter into which it was merged or converted."`
 	Erased      bool   `json:"erased,omitempty" description:"Its personal data was erased. Delete your copy."`
 
-	Title          string `json:"title,omitempty" description:"Missing until it is released; the manual's API guide says when."`
-	Content        string `json:"content,omitempty" description:"What happened, without names and numbers. Released with the title."`
-	Result         string `json:"result,omitempty" description:"The answer for outsiders, or the checked result if none follows it."`
-	ExternalNumber string `json:"external_number,omitempty" description:"Its number in another system. Released with the title."`
+	Title          string `json:"title,omitempty" description:"What this key entered, or else the desk's wording, or else the topic."`
+	Content        string `json:"content,omitempty" description:"What this key entered, or else the desk's wording."`
+	Result         string `json:"result,omitempty" description:"The checked answer for outsiders."`
+	ExternalNumber string `json:"external_number,omitempty" description:"Its number in another system, if this key entered it."`
 
-	Fields map[string]any `json:"fields" description:"Codes, counts and masked names and telephones, by the keys of its kind's fields."`
+	Fields map[string]any `json:"fields" description:"Codes and counts by field. Names and telephones that this key entered are masked."`
 
-	record *domain.Record
+	record   *domain.Record
+	hasWords bool // and not only its topic
 }
 
 // codedFields are the unencrypted fields that a key reads, in whichever kind has them.
@@ -115,89 +113,34 @@ func (rd reader) read(id envelope.RecordID) (*Matter, error) {
 			m.Fields[key] = value
 		}
 	}
-	return m, rd.addTexts(m, def, r, told)
+	return m, rd.addTexts(m, def, r)
 }
 
-// addTexts adds what is released of a matter's words and people.
-func (rd reader) addTexts(m *Matter, def *domain.Definition, r *domain.Record, told outward.Told) error {
-	author, err := rd.authorOf(r)
-	own, accepted := author != nil && author.ID == rd.System.ID, released.Accepted(def, r)
+// addTexts adds what leaves a matter for any other system. A key reads its own words and people in place of the wording.
+func (rd reader) addTexts(m *Matter, def *domain.Definition, r *domain.Record) error {
+	said, err := rd.outward.Outgoing[released.System](def, r)
 	if err != nil {
 		return err
 	}
-	texts := map[string]integration.Text{}
-	if err := rd.integrations.AddTexts(texts, def, r, true); err != nil {
+	if m.Title, m.Result = said.Title.String(), said.Answer.String(); said.Worded {
+		m.Content = said.Story.String()
+	}
+	m.hasWords = said.Worded || m.Result != ""
+	author, err := rd.authorOf(r)
+	if author == nil || author.ID != rd.System.ID {
 		return err
 	}
-	// Before staff accept a matter, its author reads what nobody has changed. What an outsider wrote is for no other key.
-	outsider := records.FromOutside(r) || def.ID != records.KindEvent && r.Steps[0].Step == integration.StepTakeIn
-	readsAsEntered := own && !isChanged(def, r) || accepted && (own || !outsider)
-	if readsAsEntered {
-		m.Title, m.Content, m.ExternalNumber = texts["title"].String(), texts["content"].String(), texts["outer_number"].String()
-	} else if wording, err := rd.app.Records.Protection.WordingOf(r); err != nil {
-		return err
-	} else if wording.Note != nil {
-		m.Title, m.Content = wording.Text.FirstLine().Cut(longestTitle).String(), wording.Text.String()
-	}
-	if m.Result, err = rd.resultOf(def, r, told, texts["result"]); err != nil {
-		return err
-	}
-	if err := view.MaskPeople(rd.viewer, []*domain.Record{r}, &m.Title, &m.Content, &m.Result); err != nil || !readsAsEntered {
-		return err
-	}
-	people, err := rd.maskedPeople(def, r)
-	for path, masked := range people {
-		m.Fields[path] = masked.String()
+	own, err := rd.integrations.AsEntered(def, r, r.Steps[0].Changed...)
+	m.Title, m.Content = own[domain.FieldTitle].String(), cmp.Or(own["content"], own["facts"]).String()
+	m.ExternalNumber, m.hasWords = own[integration.FieldNumber].String(), true
+	for path, value := range own {
+		if field, known := def.FieldAt(path); known && field.Sensitivity == domain.SenseIdentity {
+			if masked := released.Masked[released.System](field.Mask, value.String()); !masked.IsEmpty() {
+				m.Fields[path] = masked.String()
+			}
+		}
 	}
 	return err
-}
-
-const longestTitle = 60 // characters
-
-// isChanged reports whether a step has changed any text of a matter since it was entered.
-func isChanged(def *domain.Definition, r *domain.Record) bool {
-	isText := func(path string) bool {
-		field, known := def.FieldAt(path)
-		return known && field.Sealed()
-	}
-	return slices.ContainsFunc(r.Steps[1:], func(e domain.Entry) bool { return slices.ContainsFunc(e.Changed, isText) })
-}
-
-// resultOf returns the answer that staff wrote for outsiders. Only a matter that no outsider follows has none, and gives its
-// checked result instead.
-func (rd reader) resultOf(def *domain.Definition, r *domain.Record, told outward.Told, internal integration.Text) (string, error) {
-	if final := told.Final; final != nil {
-		if kind, _ := rd.viewer.Policy.Definition(final.Of.Definition); released.Withheld(kind, final.Of) {
-			return "", nil
-		}
-		answer, err := outward.Release[released.System](rd.outward, final)
-		return domain.MaskText(answer.String()), err
-	}
-	followed := r.Open["followed"] == true || records.FromOutside(r)
-	if result, stands := records.ResultOf(def, r); stands && result.Checked && !followed && marks.AnswerOf(result.Step).State == "" {
-		return internal.String(), nil
-	}
-	return "", nil
-}
-
-// maskedPeople returns the masked names and telephones of a matter's people, by their paths.
-func (rd reader) maskedPeople(def *domain.Definition, r *domain.Record) (map[string]integration.Text, error) {
-	masks := map[string]domain.Mask{}
-	for _, sealed := range r.Sealed {
-		field, known := def.FieldAt(sealed.Path)
-		onPaper := strings.HasPrefix(sealed.Path, "documents/") // The papers also name staff and witnesses.
-		if known && !onPaper && field.Sensitivity == domain.SenseIdentity {
-			masks[sealed.Path] = field.Mask
-		}
-	}
-	values, err := rd.app.Records.Carry(r, rd.integrations.OtherSystems).Values(slices.Collect(maps.Keys(masks))...)
-	people := map[string]integration.Text{}
-	for path, value := range values {
-		if masked := released.Masked[released.System](masks[path], records.Text(value)); !masked.IsEmpty() {
-			people[path] = masked
-		}
-	}
-	return people, err
 }
 
 // handOut audits that the key reads some matters, and records whose texts it has, for the day on which one is restricted or erased.
@@ -210,7 +153,7 @@ func (rd reader) handOut(matters ...Matter) error {
 		if err := rd.viewer.NoteRead(m.record); err != nil {
 			return err
 		}
-		if m.Title != "" || m.Result != "" {
+		if m.hasWords {
 			withTexts = append(withTexts, facts.Entry{Key: readerKey(m.record.ID, rd.System), Value: true})
 		}
 	}

@@ -165,49 +165,46 @@ func TestRepeatedRequestsCountOnce(t *testing.T) {
 	}
 }
 
-func TestTextsAreReleasedStepByStep(t *testing.T) {
+func TestAKeyReadsTheWordingAndTheCheckedAnswer(t *testing.T) {
 	t.Parallel()
 	b := apptest.New(t)
 	p := issue(b, nil).approved()
-	r := b.MustCreate("duty", "event", "report", values{"title": "张建国家门口积水", "type": "01", "village": fixture.Village,
-		"content": "张建国来电，电话13800001234", "place": "枫源村12号", "people/0/name": "张建国", "people/0/phone": "13800001234"})
-	if m := p.get(r); m.Title != "" || m.Content != "" || m.Fields["type"] != "01" || m.Fields["people/0/name"] != nil {
-		t.Errorf("before it is accepted: %+v", m)
+	r := b.MustCreate("duty", "event", "register", values{"title": "张建国家门口积水", "type": "01", "village": fixture.Village,
+		"content": "张建国来电，电话13800001234", "place": "枫源村12号", "reporter_name": "张建国", "reporter_phone": "13800001234"})
+	if m := p.get(r); m.Title != "枫源村 排水排污" || m.Content != "" || m.Fields["type"] != "01" {
+		t.Errorf("without a wording: %+v", m)
 	}
-	r = b.Take("duty", r, "accept", matter.Input{})
-	r = b.Take("duty", r, "resolve", matter.Input{Fields: values{"result": "已为张建国疏通"}})
-	if m := p.get(r); m.Title != "当事人家门口积水" || m.Result != "" || m.Fields["people/0/phone"] != "138****1234" {
+	r = b.Take("duty", r, "dispatch", matter.Input{Inputs: values{"to": fixture.Village}, Wording: "村口积水\n请疏通"})
+	r = b.Take("duty", r, "resolve", matter.Input{Fields: values{"result": "通了，是他自己堵的"}, Answer: new("已为张建国疏通，13800001234")})
+	if m := p.get(r); m.Title != "村口积水" || m.Content != "村口积水\n请疏通" || m.Result != "" {
 		t.Errorf("before the result is checked: %+v", m)
 	}
 	r = b.Take("duty", r, "verify", matter.Input{})
-	if m := p.get(r); m.Result != "已为当事人疏通" || !m.Done {
+	if m := p.get(r); m.Result != "已为当事人疏通，***" || !m.Done {
 		t.Errorf("after the check: %+v", m)
 	}
 	whole := string(call[json.RawMessage](p, "getMatter", "id="+r.ID.String(), nil))
-	for _, private := range []string{"张建国", "13800001234", "12号"} {
+	for _, private := range []string{"张", "138*", "12号", "自己堵"} {
 		if strings.Contains(whole, private) {
 			t.Errorf("%s is in %s", private, whole)
 		}
 	}
 }
 
-func TestOnlyTheAuthorReadsItsWordsAndReporterBeforeStaffDo(t *testing.T) {
+func TestOnlyTheAuthorReadsItsWordsAndReporter(t *testing.T) {
 	t.Parallel()
 	b := apptest.New(t)
 	author, other := issue(b, nil).approved(), issue(b, values{"name": "另一个"}).approved()
 	r := author.create("event", values{"title": "路灯不亮", "type": "01", "reporter_phone": "13800001234"})
-	own, foreign := author.get(r), other.get(r)
-	if own.Title != "路灯不亮" || own.Fields["reporter_phone"] != "138****1234" || foreign.Title != "" {
-		t.Errorf("its author reads %+v, and another key %+v", own, foreign)
-	}
-	edited := author.create("event", values{"title": "路灯不亮", "type": "01"})
-	b.Take("duty", edited, "amend", matter.Input{Fields: values{"title": "值班员的话"}, Inputs: values{"reason": "typo"}})
-	if m := author.get(edited); m.Title != "" {
-		t.Errorf("the author reads %q, which staff wrote and nobody has accepted", m.Title)
-	}
+	r = b.Take("duty", r, "amend", matter.Input{Inputs: values{"reason": "typo"},
+		Fields: values{"title": "王家的路灯坏了", "content": "王家门口", "reporter_name": "张建国", "reporter_phone": "13900005678"}})
 	r = b.Take("duty", r, "accept", matter.Input{})
-	if m := other.get(r); m.Title != "" || m.Content != "" || m.Fields["reporter_phone"] != nil {
-		t.Errorf("after it is accepted, another key reads %+v", m)
+	if m := author.get(r); m.Title != "路灯不亮" || m.Content != "" || m.Fields["reporter_phone"] != "138****1234" ||
+		m.Fields["reporter_name"] != nil {
+		t.Errorf("after a correction by the desk, its author reads %+v", m)
+	}
+	if m := other.get(r); m.Title != "路灯" || m.Content != "" || m.Fields["reporter_phone"] != nil {
+		t.Errorf("another key reads %+v", m)
 	}
 	b.Take("duty", r, "dispatch", matter.Input{Inputs: values{"to": fixture.Village}, Wording: "有路灯损坏"})
 	if m := other.get(r); m.Title != "有路灯损坏" || m.Content != "有路灯损坏" || author.get(r).Title != "路灯不亮" {
@@ -245,7 +242,7 @@ func TestRestrictedMattersAndOtherKindsAreNotThere(t *testing.T) {
 	call[any](p, "addMatterNote", "id="+accusation.ID.String(), values{"text": "补充一点"})
 
 	later := b.MustCreate("duty", "event", "report", values{"title": "邻居吵闹", "type": "01"})
-	later = b.Take("duty", later, "accept", matter.Input{})
+	later = b.Take("duty", later, "reword", matter.Input{Wording: "夜里有噪音"})
 	p.get(later)
 	b.Take("duty", later, "amend", matter.Input{Fields: values{"restricted": "minor"}, Inputs: values{"reason": "typo"}})
 	p.cannotRead(later)
@@ -275,7 +272,7 @@ func TestMergedAndHandedOverMattersCanBeFollowed(t *testing.T) {
 	if m := p.get(moved); m.State != "accepted" || m.Number == "" || m.Title != "" || len(m.Fields) > 0 {
 		t.Errorf("the township that handed it over reads %+v", m)
 	}
-	if m := theirs.get(moved); m.Title != "路灯不亮" {
+	if m := theirs.get(moved); m.Title != "路灯" || m.Fields["type"] != "01" {
 		t.Errorf("the township that took it reads %+v", m)
 	}
 }

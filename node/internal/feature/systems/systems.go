@@ -166,7 +166,7 @@ func (b *Systems) version(c integration.Call, _ route.None) (string, error) {
 
 func (b *Systems) create(c *route.Call, in integration.SystemSettings) (out SystemKey, err error) {
 	id := matter.NewRecordID()
-	fields, err := b.fieldsOf(id, b.home(c), &in, true)
+	fields, err := b.fieldsOf(id, b.home(c), &in)
 	if err != nil {
 		return out, err
 	}
@@ -178,11 +178,11 @@ func (b *Systems) create(c *route.Call, in integration.SystemSettings) (out Syst
 	return out, b.noted(c, id, "system_connect")
 }
 
-func (b *Systems) fieldsOf(id envelope.RecordID, tenant string, in *integration.SystemSettings, textsWait bool) (map[string]any, error) {
+func (b *Systems) fieldsOf(id envelope.RecordID, tenant string, in *integration.SystemSettings) (map[string]any, error) {
 	if err := b.check(id, tenant, in); err != nil {
 		return nil, err
 	}
-	text, err := json.Marshal(integration.StoredSettings{SystemSettings: *in, TextsWait: textsWait})
+	text, err := json.Marshal(in)
 	return map[string]any{"name": in.Name, "settings": string(text)}, err
 }
 
@@ -203,7 +203,7 @@ func (b *Systems) change(c integration.Call, in integration.SystemSettings) (Oth
 	if err := keepBrokerPassword(&in.Broker, c.System.Broker); err != nil {
 		return OtherSystem{}, err
 	}
-	fields, err := b.fieldsOf(c.System.ID, c.System.Tenant, &in, c.System.TextsWait)
+	fields, err := b.fieldsOf(c.System.ID, c.System.Tenant, &in)
 	if err != nil {
 		return OtherSystem{}, err
 	}

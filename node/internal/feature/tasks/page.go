@@ -90,7 +90,7 @@ func rewordUnreached(v *view.Viewer, t task.Task, standing string, out *api.Reco
 	}
 }
 
-// offerRewording lets the desk change the words of a message and its page, also where the report is its own.
+// offerRewording lets the desk change the words of a message and its page, also where nobody reported the matter.
 func (b *tasks) offerRewording(v *view.Viewer, t task.Task, out *api.Record) error {
 	offered := slices.ContainsFunc(out.Actions, func(a api.Action) bool { return a.Step == matter.StepReword })
 	if offered || t.Private() || !b.app.Records.Protection.MayWord(v.Caller, t.Def, t.Record) {
@@ -102,7 +102,11 @@ func (b *tasks) offerRewording(v *view.Viewer, t task.Task, out *api.Record) err
 		return nil
 	}
 	brief, err := task.BriefOf(b.app, t)
-	out.Wording = &api.Wording{Steps: []string{matter.StepReword}, Text: brief.Words().String(),
+	text := brief.What.String()
+	if err == nil && !brief.Worded {
+		text, err = v.Plain(t.Def, t.Record, domain.FieldTitle)
+	}
+	out.Wording = &api.Wording{Steps: []string{matter.StepReword}, Text: text,
 		Hint: v.Say("这段话写进消息和链接，整个微信群都看得到。请删去能认出反映人的称呼、住址和经过。",
 			"This goes into the message and its link, which a whole chat group reads. Take out whatever tells who reported it.")}
 	return err

@@ -21,7 +21,7 @@ import (
 
 func dispatch(b *apptest.Box, title, unit string) *domain.Record {
 	r := b.MustCreate("duty", "event", "register", map[string]any{"title": title, "type": "01", "village": fixture.Village})
-	b.Take("duty", r, "dispatch", matter.Input{Inputs: map[string]any{"to": unit}})
+	b.Take("duty", r, "dispatch", matter.Input{Inputs: map[string]any{"to": unit}, Wording: title})
 	return b.MustRecord(r.ID)
 }
 
@@ -81,16 +81,52 @@ func TestAReportFromOutsideLeavesOnlyInTheDesksWording(t *testing.T) {
 	}
 }
 
-func TestASecondCallerIsHiddenLikeTheFirst(t *testing.T) {
+func TestACallLeavesOnlyAsItWasSent(t *testing.T) {
 	t.Parallel()
 	b := apptest.New(t)
-	lead := dispatch(b, "路灯不亮", fixture.Village)
-	second := b.MustCreate("duty", "event", "register", map[string]any{"title": "灯坏了", "type": "01", "reporter_name": "钱文华"})
-	fixture.Must(t, b.Matters.Merge(t.Context(), second.ID, lead.ID))
-	b.Take("duty", b.MustRecord(lead.ID), "reword", matter.Input{Wording: "路灯不亮，文华也来问过"})
-	if message := page(b, "duty", lead).UnitTask.Message; strings.Contains(message, "文华") || !strings.Contains(message, "也来问过") {
-		t.Error(message)
+	const said = "我家住后山路12号，丈夫在坐牢，我一个人带孩子。门口的路灯坏了。"
+	r := b.MustCreate("duty", "event", "register", map[string]any{"title": said, "content": said, "type": "01", "village": fixture.Village,
+		"place": "何家弄3号何建军家", "reporter_name": "何建军"})
+	expect := func(want string) {
+		t.Helper()
+		lines := strings.Split(page(b, "duty", r).UnitTask.Message, "\n")
+		if got := strings.Join(lines[1:len(lines)-1], "\n"); got != r.Number+want {
+			t.Errorf("the message has %q, want %q", got, want)
+		}
 	}
+	r = b.Take("duty", r, "dispatch", matter.Input{Inputs: map[string]any{"to": fixture.Village}})
+	expect("\n枫源村 路灯\n详情请致电值班室")
+	r = b.Take("duty", r, "reword", matter.Input{Wording: "何建军家门口的路灯坏了"})
+	expect(" 枫源村\n何建军家门口的路灯坏了")
+	r = correct(b, r, map[string]any{"content": "补记：他怕报复", "place": "7号"})
+	expect(" 枫源村\n何建军家门口的路灯坏了")
+}
+
+func correct(b *apptest.Box, r *domain.Record, fields map[string]any) *domain.Record {
+	b.Advance(time.Second)
+	return b.Take("duty", r, "amend", matter.Input{Fields: fields, Inputs: map[string]any{"reason": "supplement"}})
+}
+
+func TestAnEmergencyLeavesWithItsDangerAndThePlaceThatWasSent(t *testing.T) {
+	t.Parallel()
+	b := apptest.New(t)
+	r := b.MustCreate("duty", "event", "register", map[string]any{"title": "我丈夫喝了酒落水了", "type": "01", "village": fixture.Village,
+		"urgency": "emergency"})
+	r = b.Take("duty", r, "dispatch", matter.Input{Inputs: map[string]any{"to": fixture.Village}})
+	expect := func(has, lacks string) {
+		t.Helper()
+		if message := page(b, "duty", r).UnitTask.Message; !strings.Contains(message, has) || strings.Contains(message, lacks) {
+			t.Errorf("want %q and no %q in %s", has, lacks, message)
+		}
+	}
+	expect("落水", "丈夫")
+	r = correct(b, r, map[string]any{"place": "后山水库"})
+	expect("地点：后山水库\n", "丈夫")
+	r = correct(b, r, map[string]any{"place": "后山水库北岸"})
+	expect("地点：后山水库\n", "北岸")
+	b.Advance(time.Second)
+	r = b.Take("duty", r, "reword", matter.Input{Wording: "有人落水"})
+	expect("有人落水\n地点：后山水库北岸\n", "丈夫")
 }
 
 func TestAReportThatWasHeldStaysOutOfChats(t *testing.T) {

@@ -99,7 +99,7 @@ func (b *Tickets) remember(ctx context.Context, c policy.Caller, s *integration.
 	if slices.Equal(s.In(), stored.In()) && slices.Equal(s.WordsIn, stored.WordsIn) {
 		return s, nil
 	}
-	settings, err := json.Marshal(integration.StoredSettings{SystemSettings: s.SystemSettings, TextsWait: s.TextsWait})
+	settings, err := json.Marshal(s.SystemSettings)
 	if err == nil {
 		change := matter.Input{Fields: map[string]any{"settings": string(settings)}}
 		_, err = b.app.Commands.Step(ctx, b.app.Commands.SystemCaller(s.Tenant), s.ID, "change", lookup.Version(r), change)

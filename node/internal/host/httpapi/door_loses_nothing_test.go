@@ -18,7 +18,8 @@ func TestDoorLosesNothing(t *testing.T) {
 	t.Parallel()
 	onOneBox(t, []doorPart{
 		{"callers", doorway.callers}, {"words", doorway.ticketWords}, {"merged", doorway.mergedTicket}, {"loose", doorway.looseSignals},
-		{"peaks", doorway.secondPeak}, {"texts", doorway.textsWait}, {"refusal", doorway.refusalInSuccess}, {"unsent", doorway.unsentAnswer},
+		{"peaks", doorway.secondPeak}, {"texts", doorway.wordingFollows}, {"answer", doorway.checkedAnswerOnly},
+		{"refusal", doorway.refusalInSuccess}, {"unsent", doorway.unsentAnswer},
 		{"secret", doorway.gatewaySecret}, {"scene", doorway.scene},
 	})
 }
@@ -126,22 +127,37 @@ func (d doorway) outboxOf(m *machine) string {
 	return string(m.call(200, "GET", "/door/outbox", nil))
 }
 
-func (d doorway) textsWait() {
+func (d doorway) wordingFollows() {
 	d.later(time.Second)
 	m := d.connect(values{"may": []string{"tickets"}, "source": "hotline", "sends": "reported", "kinds": []string{"event"}})
 	d.approve(m)
 	id := m.brings("new", values{"number": "T-1", "content": "公孙映雪家的墙要倒了", "name": "公孙映雪"})
 	held := m.brings("new", values{"number": "T-2", "content": "账目不清", "是否保密": "是"})
-	if got := d.outboxOf(m); !strings.Contains(got, d.record(duty, id).Number) || strings.Contains(got, "墙") {
-		d.Errorf("on entry: %s", got)
+	take := func() (ids []string, all string) {
+		all = d.outboxOf(m)
+		for _, it := range read[fetched](d.T, []byte(all)).Items {
+			m.call(200, "POST", "/door/outbox/receipts", values{"receipts": []values{{"receipt": it.Receipt}}})
+			ids = append(ids, it.ID)
+		}
+		return ids, all
+	}
+	first, got := take()
+	if len(first) != 1 || !strings.Contains(got, d.record(duty, id).Number) || strings.Contains(got, "墙") ||
+		strings.Contains(got, d.record(duty, held).Number) {
+		d.Fatalf("on entry: %s", got)
 	}
 	d.step(duty, id, "accept", service.Input{})
-	got := d.outboxOf(m)
-	if !strings.Contains(got, "当事人家的墙") || strings.Contains(got, "公孙") || strings.Contains(got, d.record(duty, held).Number) {
+	if again, got := take(); len(again) > 0 {
 		d.Errorf("after acceptance: %s", got)
 	}
-	for _, it := range read[fetched](d.T, []byte(got)).Items {
-		m.call(200, "POST", "/door/outbox/receipts", values{"receipts": []values{{"receipt": it.Receipt}}})
+	d.step(duty, id, "reword", service.Input{Wording: "村东有危墙"})
+	if again, got := take(); !slices.Equal(again, []string{first[0] + "_worded"}) || !strings.Contains(got, "村东有危墙") ||
+		strings.Contains(got, "公孙") {
+		d.Errorf("with a wording: %s", got)
+	}
+	d.step(duty, id, "reword", service.Input{Wording: "村西有危墙"})
+	if again, got := take(); len(again) > 0 {
+		d.Errorf("after a second wording: %s", got)
 	}
 	d.step(duty, id, "amend", service.Input{Fields: values{"restricted": "minor"}, Inputs: values{"reason": "typo"}})
 	if said := d.note(duty, id, "copy_outside").Text; !strings.Contains(said, "收不回") {
@@ -151,6 +167,22 @@ func (d doorway) textsWait() {
 	d.step(duty, broken, "accept", service.Input{})
 	if status, book := d.clients[duty].do("GET", "/systems/"+m.ID+"/outbox/file", nil); status != 200 || !bytes.HasPrefix(book, []byte("PK")) {
 		d.Errorf("a broken character stops the workbook: %d", status)
+	}
+}
+
+func (d doorway) checkedAnswerOnly() {
+	d.later(time.Second)
+	m := d.connect(values{"may": []string{"tickets"}, "source": "hotline", "sends": "closed", "kinds": []string{"event"}})
+	d.approve(m)
+	id := m.brings("new", values{"number": "C-1", "content": "我家住后山路12号，我儿子有精神病，门口的路灯坏了", "name": "公孙映雪"})
+	d.step(duty, id, "accept", service.Input{})
+	d.step(duty, id, "reword", service.Input{Wording: "后山路路灯坏了"})
+	d.step(duty, id, "resolve", service.Input{Fields: values{"result": "已修好。此人是老上访户"}, Answer: new("公孙映雪：路灯已修好")})
+	d.step(duty, id, "verify", service.Input{})
+	d.step(duty, id, "close", service.Input{})
+	if got := d.outboxOf(m); !strings.Contains(got, `"后山路路灯坏了"`) || !strings.Contains(got, `"当事人：路灯已修好"`) ||
+		strings.Contains(got, "精神病") || strings.Contains(got, "老上访户") {
+		d.Errorf("the platform gets %s", got)
 	}
 }
 

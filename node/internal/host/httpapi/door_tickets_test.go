@@ -185,8 +185,8 @@ func (d doorway) folder() {
 
 type fetched struct {
 	Items []struct {
-		Receipt string
-		Row     map[string]string
+		ID, Receipt string
+		Row         map[string]string
 	}
 }
 
@@ -290,7 +290,7 @@ func (d doorway) platform() {
 	a.signing = m.Signing
 	event := func(title, village, restricted string) string {
 		id := d.create(duty, "event", values{"title": title, "type": "01", "village": village, "restricted": restricted})
-		d.step(duty, id, "accept", service.Input{}) // its texts go from then on
+		d.step(duty, id, "reword", service.Input{Wording: title})
 		return id
 	}
 	first, homeless := event("甲", village, ""), event("乙", "", "")

@@ -10,6 +10,7 @@ import (
 	"testing"
 
 	"github.com/fengqiao/fengqiao/node/api"
+	"github.com/fengqiao/fengqiao/node/service"
 )
 
 // TestPrograms has one box for what a program does over HTTP with a key.
@@ -101,7 +102,8 @@ func (d doorway) searchByKey() {
 	}
 	accepted := enter("register", values{"title": "窨井盖松动", "content": "楼丹凤反映窨井盖响", "place": "梧桐弄",
 		"people/0/name": "楼丹凤", "people/0/phone": "13900005678"})
-	enter("report", values{"title": "窨井盖丢失"})
+	d.step(duty, accepted.ID, "reword", service.Input{Wording: "窨井盖松动"})
+	enter("register", values{"title": "窨井盖丢失"})
 	enter("register", values{"title": "窨井盖旁的孩子", "restricted": "minor"})
 	for q, want := range map[string]string{"窨井盖": accepted.ID, accepted.Number: accepted.ID, "丢失": "", "孩子": "", "楼丹凤": "",
 		"13900005678": "", "窨井盖 楼丹凤": "", "梧桐弄": ""} {

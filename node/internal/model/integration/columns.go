@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/fengqiao/fengqiao/node/domain"
+	"github.com/fengqiao/fengqiao/node/internal/core/ledger"
 	"github.com/fengqiao/fengqiao/node/internal/core/policy"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
 	"github.com/fengqiao/fengqiao/node/internal/core/released"
@@ -140,37 +141,28 @@ func (b *Service) Values(def *domain.Definition, r *domain.Record) (map[string]T
 	return values, err
 }
 
-// AddTexts adds the other KeysOut, for a system whose settings a leader has approved. Telephones and ID cards are masked.
-// A withheld matter has no texts.
-func (b *Service) AddTexts(values map[string]Text, def *domain.Definition, r *domain.Record, withoutNames bool) error {
+// AsEntered returns the fields with which a system brought a matter, whatever staff made of them since. They go back to it alone.
+// Personal numbers in the title and the story are masked. A withheld matter has no fields.
+func (b *Service) AsEntered(def *domain.Definition, r *domain.Record, paths ...string) (map[string]Text, error) {
+	values := map[string]Text{}
 	if released.Withheld(def, r) {
-		return nil
+		return values, nil
 	}
-	plain, err := b.app.Records.Carry(r, b.OtherSystems).Values(FieldNumber, domain.FieldTitle, "content", "facts", "result", "reply")
-	if err != nil {
-		return err
-	}
-	texts := map[string]string{
-		"title": records.Text(plain[domain.FieldTitle]), "content": cmp.Or(records.Text(plain["content"]), records.Text(plain["facts"])),
-	}
-	result, done := records.ResultOf(def, r)
-	if words, has := result.Text(def, r); done && has && words.Path != domain.InNote {
-		texts["result"] = records.Text(plain[words.Path])
-	} else if done && has {
-		if texts["result"], err = b.app.Views.For(policy.Caller{Lang: "zh"}).OpenOrErased(r, words); err != nil {
-			return err
+	for _, path := range paths {
+		sealed := records.FirstValue(r, path)
+		if sealed == nil {
+			continue
 		}
-	}
-	for key, text := range texts {
-		if text = domain.MaskText(text); withoutNames && text != "" {
-			if text, err = b.app.Records.Protection.Anonymise(def, r, text, "当事人", func(string) bool { return true }); err != nil {
-				return err
-			}
+		text, err := b.app.Records.Carry(r, b.OtherSystems).Field(*sealed)
+		if err != nil && !ledger.Unreadable(err) {
+			return nil, err
 		}
-		values[key] = released.Confirmed[released.System](text)
+		if path == domain.FieldTitle || records.IsStory(path) {
+			text = domain.MaskText(text)
+		}
+		values[path] = released.Confirmed[released.System](text)
 	}
-	values["outer_number"] = released.Confirmed[released.System](records.Text(plain[FieldNumber]))
-	return nil
+	return values, nil
 }
 
 // Ending is the step by which the work on a matter was over.

@@ -91,20 +91,9 @@ type System struct {
 	Approved bool   // by a leader: what it reads
 	Signing  string // of what is posted to it
 	key      string // hash
-	// TextsWait: a matter's texts go after it was accepted, and without its people's names. It is
-	// set when a system is connected, so that those of earlier releases keep their behaviour.
-	TextsWait bool
 
 	unconfirmed bool // see HandsOut
 	newKey      bool // given since the last restore
-}
-
-// StoredSettings is the JSON in the record of a system.
-type StoredSettings struct {
-	SystemSettings
-	TextsWait bool `json:"texts_wait,omitempty"`
-	// NewerColumnsIn are further lines of ColumnsIn, which some stored records keep apart. They are only read.
-	NewerColumnsIn []string `json:"newer_columns_in,omitempty"`
 }
 
 // Can reports whether the administrator allowed a use.
@@ -146,13 +135,16 @@ func (b *Service) systemOf(r *domain.Record, doubted bool) (*System, error) {
 	s.Revoked = s.Revoked || ended
 	s.newKey = b.keyedSinceRestore(r)
 	s.unconfirmed = doubted && !s.newKey
-	s.SystemSettings, s.TextsWait, err = readSettings(records.Text(values["settings"]))
+	s.SystemSettings, err = readSettings(records.Text(values["settings"]))
 	return s, err
 }
 
-func readSettings(text string) (settings SystemSettings, textsWait bool, err error) {
-	var stored StoredSettings
-	err = json.Unmarshal([]byte(text), &stored)
+func readSettings(text string) (SystemSettings, error) {
+	var stored struct {
+		SystemSettings
+		NewerColumnsIn []string `json:"newer_columns_in"` // further lines of ColumnsIn, which some stored records keep apart
+	}
+	err := json.Unmarshal([]byte(text), &stored)
 	stored.ColumnsIn = append(stored.ColumnsIn, stored.NewerColumnsIn...)
-	return stored.SystemSettings, stored.TextsWait, err
+	return stored.SystemSettings, err
 }

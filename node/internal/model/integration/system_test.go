@@ -26,9 +26,8 @@ func TestStoredSample(t *testing.T) {
 }
 
 func TestStoredSampleWithWaitingTexts(t *testing.T) {
-	var settings StoredSettings
-	err := json.Unmarshal([]byte(`{"name":"平台","may":[],"until":"2027-12-26","pace":600,"sends":"reported","texts_wait":true}`), &settings)
-	if err != nil || !settings.TextsWait || settings.Sends != SendsReported {
+	settings, err := readSettings(`{"name":"平台","may":[],"until":"2027-12-26","pace":600,"sends":"reported","texts_wait":true}`)
+	if err != nil || settings.Pace != 600 || settings.Sends != SendsReported {
 		t.Errorf("%+v, %v", settings, err)
 	}
 }
@@ -39,7 +38,7 @@ func TestStoredSampleOfAMapping(t *testing.T) {
 		`"words_in":["urgency:2=urgent"],"newer_columns_in":["ZT=state"]}`
 	settings := SystemSettings{Name: "12345", May: []string{Tickets}, Until: "2027-12-26", Pace: 600,
 		ColumnsIn: []string{"GDBH=number", "ZT=state"}, NotedIn: []string{"ZXGH"}, WordsIn: []string{"urgency:2=urgent"}}
-	if got, _, err := readSettings(stored); err != nil || !reflect.DeepEqual(got, settings) {
+	if got, err := readSettings(stored); err != nil || !reflect.DeepEqual(got, settings) {
 		t.Errorf("%+v, %v", got, err)
 	}
 }

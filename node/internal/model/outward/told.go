@@ -1,5 +1,5 @@
 // Package outward reads what the office has told the outsiders who follow a matter. Receipts, firms' pages, text
-// messages, answers to tickets and Open311 take their words from here alone.
+// messages, answers to tickets and Open311 take their words from here alone. All other outlets take theirs from Reader.Outgoing.
 //
 // The text is encrypted in the step's own operation, so undoing or erasing the step removes it. A unit's text on an
 // event or petition waits for the desk's check. Nothing of a restricted matter is sent by default. A step from an
@@ -49,6 +49,9 @@ func (t Told) Done() bool { return t.Ending != nil && !t.Checking }
 func (t Told) Owed() bool {
 	return len(t.Waiting) > 0 || t.Ending != nil && t.Final == nil && !t.excused
 }
+
+// Declined reports whether the ending is to go without an answer.
+func (t Told) Declined() bool { return t.Final == nil && t.excused }
 
 // Last returns the newest text for one of some occasions, or nil.
 func (t Told) Last(occasions ...Occasion) *Text {

@@ -1,30 +1,29 @@
 package task
 
 import (
-	"errors"
-	"strings"
-
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/app"
 	"github.com/fengqiao/fengqiao/node/internal/core/ledger"
+	"github.com/fengqiao/fengqiao/node/internal/core/policy"
 	"github.com/fengqiao/fengqiao/node/internal/core/protection"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
 	"github.com/fengqiao/fengqiao/node/internal/core/released"
-	"github.com/fengqiao/fengqiao/node/internal/lib/errs"
+	"github.com/fengqiao/fengqiao/node/internal/model/outward"
 )
 
 // Text is what anybody in a chat group may read.
 type Text = released.Text[released.Message]
 
-// Brief is all that leaves the box of a task. Its words are empty where the desk has released none.
+// Brief is all that leaves the box of a task.
 type Brief struct {
 	Number, Village Text
-	What, Place     Text
+	What, Place     Text // Only an emergency has a place.
+	Worded          bool // What is the desk's wording, and not only a topic.
 	Remark          Text // what the desk wrote with a redo
 	Due             int64
 }
 
-// BriefOf releases a task. Of a report from outside it has only the desk's wording, and of a private one nothing.
+// BriefOf releases a task. Of a private one it has nothing.
 func BriefOf(a *app.App, t Task) (b Brief, err error) {
 	p, r := a.Node.Policy(), t.Record
 	if t.Private() {
@@ -34,62 +33,31 @@ func BriefOf(a *app.App, t Task) (b Brief, err error) {
 	if b.Due, err = Due(a, t); err != nil {
 		return b, err
 	}
-	said, err := deskWords(a, t)
-	for _, part := range []struct {
-		into  *Text
-		words string
-	}{{&b.What, said.what}, {&b.Place, said.place}, {&b.Remark, said.remark}} {
-		if err == nil && part.words != "" {
-			*part.into, err = withoutCallers(a, r, part.words)
-		}
+	said, err := outward.NewReader(a, Chats.Of(a)).Outgoing[released.Message](t.Def, r)
+	if err != nil {
+		return b, err
 	}
+	if b.What, b.Place, b.Worded = said.Story, said.Place, said.Worded; !b.Worded {
+		b.What, b.Village = released.Join("\n", b.What, callBack(p, r)), Text{} // The topic comes with its village.
+	}
+	b.Remark, err = remarkOf(a, t)
 	return b, err
 }
 
-// Words returns what happened, and where.
-func (b Brief) Words() Text {
-	return released.Join("\n", b.What, labelled(released.Constant[released.Message]("地点："), b.Place))
-}
-
-type words struct{ what, place, remark string }
-
-// deskWords returns what the desk wrote for the unit, or read and sent to it.
-func deskWords(a *app.App, t Task) (said words, err error) {
-	r := t.Record
-	wording, err := a.Records.Protection.WordingOf(r)
-	if said.what = wording.Text.String(); err != nil || t.Def.ID != records.KindEvent {
-		return said, err
+// remarkOf returns what the desk wrote with a redo. Its form says that the chat group reads it.
+func remarkOf(a *app.App, t Task) (Text, error) {
+	r, note := t.Record, records.FullValue(t.Work.Sealed, domain.InNote)
+	if note == nil || !t.Redo() || t.Def.ID != records.KindEvent || !protection.ByDesk(t.Work.Actor, r) {
+		return Text{}, nil
 	}
-	text := a.Records.Carry(r, Chats.Of(a))
-	if note := records.FullValue(t.Work.Sealed, domain.InNote); note != nil && t.Redo() && protection.ByDesk(t.Work.Actor, r) {
-		if said.remark, err = text.Field(*note); err != nil && !ledger.Unreadable(err) {
-			return said, err
-		}
+	remark, err := a.Records.Carry(r, Chats.Of(a)).Field(*note)
+	if ledger.Unreadable(err) {
+		return Text{}, nil
+	} else if err != nil {
+		return Text{}, err
 	}
-	if said.what != "" || protection.IsReport(r) {
-		return said, nil
-	}
-	values, err := text.Values(domain.FieldTitle, "content", protection.FieldPlace)
-	title, content := records.Text(values[domain.FieldTitle]), records.Text(values["content"])
-	if said.what, said.place = content, records.Text(values[protection.FieldPlace]); !strings.Contains(content, strings.TrimSuffix(title, "…")) {
-		said.what = strings.TrimSpace(title + "\n" + content)
-	}
-	return said, err
-}
-
-// withoutCallers takes out the names and telephones of all who reported the matter, as far as patterns find them.
-func withoutCallers(a *app.App, r *domain.Record, text string) (Text, error) {
-	for _, id := range records.Duplicates(r) {
-		duplicate, err := a.Records.Record(id)
-		if err == nil {
-			text, err = a.Records.Protection.Redact(duplicate, text)
-		}
-		if err != nil && !errors.Is(err, errs.ErrNotFound) {
-			return Text{}, err
-		}
-	}
-	text, err := a.Records.Protection.Redact(r, text)
-	return released.Confirmed[released.Message](text), err
+	remark, err = a.Records.Protection.Redact(r, remark)
+	return released.Confirmed[released.Message](remark), err
 }
 
 // longestWords keeps a message to a few lines. The task's page has the whole text.
@@ -99,9 +67,8 @@ const longestWords = 200
 func Message(a *app.App, t Task) (Text, error) {
 	p, r := a.Node.Policy(), t.Record
 	office, unit := released.Organisation[released.Message](p, r.Custodian), released.Organisation[released.Message](p, t.Unit)
-	callBack := released.Join(" ", released.Constant[released.Message]("详情请致电值班室"), released.Phone[released.Message](p, r.Custodian))
 	if t.Private() {
-		return released.Format("【%s】有一件事项请%s办理，%s", office, unit, callBack), nil
+		return released.Format("【%s】有一件事项请%s办理，%s", office, unit, callBack(p, r)), nil
 	}
 	b, err := BriefOf(a, t)
 	if err != nil {
@@ -112,17 +79,19 @@ func Message(a *app.App, t Task) (Text, error) {
 	if t.Redo() {
 		head = released.Format("【%s】请%s重办", office, unit)
 	}
-	if b.What = b.What.Cut(longestWords); b.What.IsEmpty() {
-		b.What = callBack
-	}
 	var urgent Text
 	if records.IsEmergency(r) {
 		urgent = released.Constant[released.Message]("特急！请马上处置，并回电值班室")
 	}
-	return released.Join("\n", head, urgent, released.Join(" ", b.Number, b.Village), b.Words(),
+	return released.Join("\n", head, urgent, released.Join(" ", b.Number, b.Village), b.What.Cut(longestWords),
+		labelled(released.Constant[released.Message]("地点："), b.Place),
 		labelled(released.Constant[released.Message]("要求："), b.Remark.Cut(longestWords)),
 		labelled(released.Constant[released.Message]("期限："), Deadline(b.Due)),
 		labelled(released.Constant[released.Message]("点开回复："), link.Address)), err
+}
+
+func callBack(p *policy.Policy, r *domain.Record) Text {
+	return released.Join(" ", released.Constant[released.Message]("详情请致电值班室"), released.Phone[released.Message](p, r.Custodian))
 }
 
 func labelled(label, value Text) Text {

@@ -29,9 +29,9 @@ export const t = dictionary({
   read_matters: { zh: '查询和跟踪事项', en: 'Reads and follows matters' },
   write_matters: { zh: '登记事项和补充说明', en: 'Creates matters and adds notes' },
   programReads: {
-    zh: '它能查到本乡镇这些种类的全部事项，含以往的：编号、进度、类别，受理后的标题和内容，答复或核实后的结果。群众的原话不提供，姓名和电话已遮蔽，限制知悉的事项查不到。',
-    en: 'It reads all of the township’s matters of these kinds, past ones too: number, progress and type, the text once accepted, ' +
-      'and the answer or checked result. Names and telephones are masked. Citizens’ own reports and restricted matters are left out.',
+    zh: '它能查到本乡镇这些种类的全部事项，含以往的：编号、进度、类别，值班室的转述和核实过的答复。别人的原话、姓名和电话不提供，限制知悉的事项查不到。',
+    en: 'It reads all of the township’s matters of these kinds, past ones too: number, progress and type, the desk’s wording ' +
+      'and the checked answer. Other people’s own words, names and telephones, and restricted matters, are left out.',
   },
   programWrites: { zh: '它还能登记新事项和补充说明，不能办理或审批。', en: 'It also creates matters and adds notes, but cannot handle or approve any.' },
   sends: { zh: '推送内容', en: 'What is sent' },
