@@ -236,6 +236,9 @@ func TestDecisionsReturnUntilTheyEnd(t *testing.T) {
 	made := apptest.Call[figures.BriefDecided](b, "duty", "createDecision", "",
 		figures.BriefDecision{Text: "全镇路灯检修一遍", Unit: fixture.Station, Limit: "3wd"})
 	expect("", "全镇路灯检修一遍||司法所||已交办待签收，3月23日前答复;")
+	if page, err := b.View(b.People["station"], recordID(t, made.ID)); err != nil || page.Title != "全镇路灯检修一遍" {
+		t.Errorf("the unit reads %q: %v", page.Title, err)
+	}
 	b.Advance(aWeek)
 	expect("", "全镇路灯检修一遍||司法所||逾期未答复;")
 	r := b.MustRecord(recordID(t, made.ID))

@@ -10,6 +10,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/app"
 	"github.com/fengqiao/fengqiao/node/internal/core/catalog"
+	"github.com/fengqiao/fengqiao/node/internal/core/marks"
 	"github.com/fengqiao/fengqiao/node/internal/core/matter"
 	"github.com/fengqiao/fengqiao/node/internal/core/policy"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
@@ -142,7 +143,8 @@ func (b *Figures) decide(c *route.Call, in BriefDecision) (out BriefDecided, err
 			text += "（拟交" + p.Name(in.Unit) + "）"
 		}
 	case in.Unit != "":
-		steps = append(steps, matter.PlannedStep{Step: "dispatch", Input: matter.Input{Inputs: map[string]any{"to": in.Unit}}})
+		steps = append(steps, matter.PlannedStep{Step: records.StepNote, Input: matter.Input{Note: text}},
+			matter.PlannedStep{Step: "dispatch", Input: matter.Input{Inputs: map[string]any{"to": in.Unit}}})
 		out.Dispatched = true
 	}
 	fields["content"] = "会议议定：" + text
@@ -157,6 +159,9 @@ func (b *Figures) decide(c *route.Call, in BriefDecision) (out BriefDecided, err
 		d, err := b.app.Commands.DraftAfter(c.Caller, event, next.Step, next.Input)
 		if err != nil {
 			return out, err
+		}
+		if next.Step == records.StepNote { // The desk wrote the decision for the unit, so it is the wording.
+			d.Open = marks.Wording.Values()
 		}
 		drafts = append(drafts, d)
 	}
