@@ -108,9 +108,10 @@ func (s *seeder) writer(who string, in service.Input) service.Caller {
 	return c
 }
 
-// worded returns the input of a move. The desk sends an event to a unit in the words of its title and place.
+// worded returns the input of a move. The desk sends an event to a unit in the words of its title and place,
+// and passes the result on to outsiders when it verifies it.
 func (s *seeder) worded(id envelope.RecordID, m move) service.Input {
-	if m.step != "dispatch" && m.step != "assist" {
+	if m.step != "dispatch" && m.step != "assist" && (m.step != "verify" || m.who != "duty") {
 		return m.in
 	}
 	box := assembly.Of(s.box)
@@ -118,8 +119,13 @@ func (s *seeder) worded(id envelope.RecordID, m move) service.Input {
 	if s.keep(err); err != nil || r.Definition.ID != "event" {
 		return m.in
 	}
-	said, err := box.Lookup.PlainValues(r, "title", "place")
-	s.keep(err)
+	said, err := box.Lookup.PlainValues(r, "title", "place", "result")
+	if s.keep(err); m.step == "verify" {
+		if result, given := said["result"].(string); given && r.Open["followed"] != true && !r.Has("external_number") && !r.Has("restricted") {
+			m.in.Answer = &result
+		}
+		return m.in
+	}
 	m.in.Wording, _ = said["title"].(string)
 	if place, known := said["place"].(string); known {
 		m.in.Wording += "\n发生地点：" + place
