@@ -244,6 +244,7 @@ func TestPlantedPerson(t *testing.T) {
 	attachScan(t, a.Box, a.duty, planted["attached"].ID, plantedName+"的申请.txt", []byte("申请人"+plantedName+"，身份证"+plantedID))
 	a.step(a.duty, "attached", "file_only", service.Input{Note: "已电话告知" + plantedName})
 	a.plant("shared", nil)
+	a.step(a.duty, "shared", "reword", service.Input{Wording: plantedName + "家门口积水"})
 	a.step(a.duty, "shared", "copy", service.Input{Inputs: object{"targets": []string{townB}}})
 	a.step(a.duty, "shared", "file_only", service.Input{})
 	a.plant("corrected", object{"people/0/name": "闻仁秋棠"}, "file_only")

@@ -136,7 +136,7 @@ func TestLoneBoxAsksWhichAccessStillHolds(t *testing.T) {
 	k.backUpTo(t, sheet)()
 	k.line.set(false)
 
-	k.register(t, "恢复之后")
+	later := k.register(t, "恢复之后")
 	k.invoke(t, k.duty, "resumeSends", "", nil, nil) // The desk cannot answer for the administrator.
 	k.restart()
 	k.runJobs(t, "restore.confirm", "outbox.send")
@@ -174,7 +174,7 @@ func TestLoneBoxAsksWhichAccessStillHolds(t *testing.T) {
 	k.wantRead(kept, "")
 	k.wantRead(revoked, "key_revoked")
 	var waiting json.RawMessage
-	if err := k.use(kept, "fetchOutbox", nil, &waiting); err != nil || !strings.Contains(string(waiting), "恢复之后") {
+	if err := k.use(kept, "fetchOutbox", nil, &waiting); err != nil || !strings.Contains(string(waiting), later.Number) {
 		t.Errorf("what waited: %s, %v", waiting, err)
 	}
 	if !k.shows(hall) || k.shows(removed) || k.signsIn(sheet.Codes[1]) || k.open311Status(kept) != http.StatusOK {

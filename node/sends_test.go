@@ -81,6 +81,8 @@ func (b *countyBox) connectPlatform(t *testing.T, name, address string) string {
 		Items []struct{ ID, Version string }
 	}
 	b.invoke(t, admin, "createSystem", "", object{"name": name, "may": []string{}, "pace": 600, "sends": "reported",
+		"columns_out": []string{"编号=number", "标题=title", "工单=outer_number"},
+
 		"kinds": []string{"event"}, "address": address, "until": time.Now().AddDate(0, 1, 0).Format(time.DateOnly)}, &made)
 	b.invoke(t, leader, "listSystems", "", nil, &list)
 	for _, s := range list.Items {
@@ -91,11 +93,12 @@ func (b *countyBox) connectPlatform(t *testing.T, name, address string) string {
 	return made.ID
 }
 
-// register enters an event that is accepted at once, so that its title goes out with it.
+// register enters an event whose title is also its outer number, by which the tests know it at a platform.
 func (b *countyBox) register(t *testing.T, title string) *domain.Record {
 	t.Helper()
 	r, err := b.Box.Create(t.Context(), b.duty, "event", "register", service.Input{Fields: object{
-		"title": title, "type": "01", "content": "x", "urgency": "normal", "village": b.Box.Organisation() + "001"}})
+		"title": title, "external_number": title, "type": "01", "content": "x", "urgency": "normal",
+		"village": b.Box.Organisation() + "001"}})
 	if err != nil {
 		t.Fatalf("%v %+v", err, err)
 	}
