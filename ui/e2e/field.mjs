@@ -57,7 +57,8 @@ export default async function ({ url, context, signIn, test }) {
     const fields = { title, type: '01', village: home.code, place: '老街 3 号门口', reporter_phone: '13905850321',
       point: { lng: home.lng + 3000, lat: home.lat } }
     const { body } = await desk('POST', '/records', { kind: 'event', step: 'register', fields })
-    await desk('POST', `/records/${body.id}/steps/dispatch`, { inputs: { to: grid }, wording: title, contact: true })
+    const { draft } = (await desk('GET', `/records/${body.id}`)).body.wording // The house number is confirmed.
+    await desk('POST', `/records/${body.id}/steps/dispatch`, { inputs: { to: grid }, wording: draft, contact: true })
     await phone.locator('.task', { hasText: title }).getByRole('button', { name: '签收', exact: true }).waitFor()
     return body.id
   }
@@ -164,7 +165,8 @@ export default async function ({ url, context, signIn, test }) {
     const made = await arrived('山路落石')
     const done = (await desk('GET', `/records/${id}`)).body
     assert(made.length === 1 && Math.abs(Date.now() - (made[0].fields.occurred_at?.v ?? Date.now())) < 3_600_000, JSON.stringify(made))
-    assert(done.timeline.map((e) => e.step).join() === 'register,dispatch,sign,resolve,attach', done.timeline.map((e) => e.step).join())
+    const steps = done.timeline.filter((e) => !e.mark).map((e) => e.step).join() // without the wording and the contact
+    assert(steps === 'register,dispatch,sign,resolve,attach', steps)
     assert(done.files[0].name.startsWith('after-'), done.files[0].name)
   })
 

@@ -9,6 +9,9 @@ import { keptMatters } from './along'
 import { post, waiting } from './post'
 import { t } from './words'
 
+/** How a proposed wording, which is always Chinese, introduces the place. */
+const placeLabel = '\u53d1\u751f\u5730\u70b9\uff1a'
+
 export const waitingOn = (id: string) => waiting.value.filter((x) => x.record === id)
 
 export function asItWillBe(record: RecordView): RecordView {
@@ -16,9 +19,16 @@ export function asItWillBe(record: RecordView): RecordView {
   return kind ? ahead(record, kind, waitingOn(record.id).flatMap((x) => x.step ?? []), useSession().has) : record
 }
 
-export const placeOf = (record: RecordView) =>
-  [record.fields.village?.text, record.fields.place?.full ?? keptMatters.place(record.id) ?? record.fields.place?.v]
-    .filter(Boolean).join(' ')
+/** A unit that cannot read the field finds the place in the desk's wording, below the line that is its title. */
+function wordedPlace({ timeline }: RecordView) {
+  const wording = timeline.filter((e) => e.mark === 'wording' && !e.withdrawn).pop()
+  return String(wording?.note?.v ?? '').split('\n').slice(1).find((line) => line.startsWith(placeLabel))?.slice(placeLabel.length)
+}
+export function placeOf(record: RecordView) {
+  const { village, place } = record.fields
+  const where = place?.hidden ? wordedPlace(record) : place?.full ?? keptMatters.place(record.id) ?? place?.v
+  return [village?.text, where].filter(Boolean).join(' ')
+}
 
 /** pointOf is in 1e-6 degree; exact for those who may know. */
 export function pointOf({ fields }: RecordView): { lng: number; lat: number } | undefined {
