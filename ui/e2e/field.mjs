@@ -165,8 +165,8 @@ export default async function ({ url, context, signIn, test }) {
     const made = await arrived('山路落石')
     const done = (await desk('GET', `/records/${id}`)).body
     assert(made.length === 1 && Math.abs(Date.now() - (made[0].fields.occurred_at?.v ?? Date.now())) < 3_600_000, JSON.stringify(made))
-    const steps = done.timeline.filter((e) => !e.mark).map((e) => e.step).join() // without the wording and the contact
-    assert(steps === 'register,dispatch,sign,resolve,attach', steps)
+    const steps = done.timeline.map((e) => e.step).join() // The contact and the wording are notes.
+    assert(steps === 'register,note,note,dispatch,sign,resolve,attach', steps)
     assert(done.files[0].name.startsWith('after-'), done.files[0].name)
   })
 

@@ -19,11 +19,9 @@ export function asItWillBe(record: RecordView): RecordView {
   return kind ? ahead(record, kind, waitingOn(record.id).flatMap((x) => x.step ?? []), useSession().has) : record
 }
 
-/** A unit that cannot read the field finds the place in the desk's wording, below the line that is its title. */
-function wordedPlace({ timeline }: RecordView) {
-  const wording = timeline.filter((e) => e.mark === 'wording' && !e.withdrawn).pop()
-  return String(wording?.note?.v ?? '').split('\n').slice(1).find((line) => line.startsWith(placeLabel))?.slice(placeLabel.length)
-}
+/** A unit that cannot read the field finds the place in the desk's wording, which is a note. */
+const wordedPlace = ({ timeline }: RecordView) =>
+  timeline.flatMap((e) => String(e.note?.v ?? '').split('\n')).filter((line) => line.startsWith(placeLabel)).pop()?.slice(placeLabel.length)
 export function placeOf(record: RecordView) {
   const { village, place } = record.fields
   const where = place?.hidden ? wordedPlace(record) : place?.full ?? keptMatters.place(record.id) ?? place?.v
