@@ -18,8 +18,10 @@ onBeforeUnmount(() => observer.disconnect())
 
 <template>
   <section class="pile" :aria-label="t('wordings')">
-    <p><b>{{ t('wordings') }}</b> <span class="amber small" role="status">{{ bare ? `▲ ${t('willGoBare', { n: bare })}` : '' }}</span></p>
-    <div ref="list" class="pile list">
+    <p class="count">
+      <b>{{ t('wordings') }}</b> <span class="amber small" role="status">{{ bare ? `▲ ${t('willGoBare', { n: bare })}` : '' }}</span>
+    </p>
+    <div ref="list" class="pile">
       <WordingBox
         v-for="{ record, wording } in all" :id="`wording-${record.id}`" :key="record.id" :wording="wording" :rows="2"
         :title="record.number || record.heading"
@@ -30,5 +32,5 @@ onBeforeUnmount(() => observer.disconnect())
 
 <style scoped>
 .pile { gap: 6px; }
-.list { max-height: 42vh; overflow: auto; }
+.count { position: sticky; top: -4px; z-index: 1; background: var(--card); }
 </style>
