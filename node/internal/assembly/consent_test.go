@@ -90,13 +90,15 @@ func TestErasingIsRefused(t *testing.T) {
 	b.deputy()
 	retention := matter.Input{Inputs: map[string]any{"reason": "retention"}, Note: "期满"}
 	filed := b.closed("占道经营")
+	atHisDoor := b.step("duty", b.report("duty", "路灯"), "amend",
+		matter.Input{Fields: map[string]any{"place": "副镇长家门口"}, Inputs: map[string]any{"reason": "supplement"}})
 	for name, c := range map[string]struct {
 		r    *domain.Record
 		in   matter.Input
 		code string
 	}{
 		"open":          {b.report("duty", "路灯"), byRequest, "still_open"},
-		"about oneself": {b.closed("反映副镇长违规"), byRequest, "concerned"},
+		"about oneself": {b.step("duty", atHisDoor, "file_only", matter.Input{}), byRequest, "concerned"},
 		"kept":          {filed, retention, "kept"},
 		"a mere note":   {filed, matter.Input{}, "unknown_field"},
 	} {

@@ -140,7 +140,7 @@ func TestAnAccusationClosesItsSourceAndItsDuplicates(t *testing.T) {
 	o.merge(duplicate, source)
 	petition := o.convert(source, "to_petition")
 	o.merge(joined, petition)
-	o.expectOnPage("mayor", source, true, name)
+	o.expectOnPage("mayor", source, true, "修路款的事")
 	o.step("officer", petition, "register", values{"class": "accusation", "accused": []string{o.UserID("mayor"), fixture.Village},
 		"assigned": []string{o.UserID("officer"), o.UserID("leader")}}, nil)
 	o.expectReaders(source, "duty", "leader")
@@ -243,30 +243,16 @@ func TestADuplicateThatNamesNoAccusedOutlastsItsReader(t *testing.T) {
 	o.expectReaders(duplicate, "leader")
 }
 
-func TestAConversionKeepsWithholdingTheReporter(t *testing.T) {
+func TestAnErrandKeepsWithholdingTheReporterAndAMediationHasParties(t *testing.T) {
 	o := newOffice(t)
-	inTextOnly := values{"title": "院墙", "type": "02", "scale": "01", "content": "我叫" + name + "，手机" + phone + "。隔壁天天吵架"}
-	for _, c := range []struct {
-		step, who string
-		fields    values
-	}{{"to_errand", "cadre", report()}, {"to_mediation", "mediator", report()}, {"to_mediation", "mediator", inTextOnly}} {
-		source, who := o.ticket(c.fields), c.who
-		successor := o.convert(source, c.step)
-		o.expectOnPage(who, successor, false, name, phone)
-		if who == "mediator" {
-			o.expectRefused("reporter_withheld", who, successor, "accept", matter.Input{Fields: values{"violence_check": "none",
-				"parties/0/consent": "given", "parties/1/name": "钱水根", "parties/1/role": "respondent", "parties/1/consent": "given",
-				"parties/0/name": "某某", "parties/0/role": "applicant", "assigned": []string{o.UserID(who)}}})
-		}
-		asked := func() bool {
-			return strings.Contains(fmt.Sprint(apptest.Call[values](o.Box, "duty", "getInbox", "", nil)), "还没有反映人")
-		}
-		before := asked()
-		if o.step("duty", source, "release_reporter", nil, nil); !before || asked() {
-			t.Errorf("the desk is asked before its release: %v, and after it: %v", before, asked())
-		}
-		o.expectOnPage(who, successor, true, name, phone)
-	}
+	errand := o.convert(o.ticket(report()), "to_errand")
+	o.expectOnPage("cadre", errand, false, name, phone)
+	o.step("duty", errand, "release_reporter", nil, nil)
+	o.expectOnPage("cadre", errand, true, name, phone)
+
+	id, _ := records.Successor(o.Take("duty", o.call(), "to_errand", matter.Input{Contact: true}))
+	o.expectOnPage("cadre", o.MustRecord(id), true, name, phone)
+	o.expectOnPage("mediator", o.convert(o.ticket(report()), "to_mediation"), true, name, phone)
 }
 
 func TestAReporterIsWithheldInsideTheText(t *testing.T) {
@@ -274,12 +260,10 @@ func TestAReporterIsWithheldInsideTheText(t *testing.T) {
 	r := o.ticket(values{"title": "王建国反映占路", "type": "01", "scale": "01",
 		"content": "我是王建国，钱水根占了我家的路。手机 134 7777 0001，座机0575-87041234"})
 	r = o.Take("duty", r, "dispatch", matter.Input{Inputs: values{"to": fixture.Village}, Note: "请回复王建国",
-		Wording: o.page("duty", r).Wording.Text})
+		Wording: o.page("duty", r).Wording.Draft})
 	o.expectOnPage("cadre", r, false, "王建国", "7777 0001", "*0001", "87041234")
 	o.expectOnPage("cadre", r, true, "钱水根", "请回复反映人")
-	o.expectOnPage("duty", r, true, "release_reporter")
-	o.step("duty", r, "release_reporter", nil, nil)
-	o.expectOnPage("cadre", r, true, "王建国", "87041234")
+	o.expectOnPage("duty", r, false, "release_reporter") // No name or number is recorded.
 }
 
 func TestAResponseLosesOnlyWhatItTookFromItsEvent(t *testing.T) {
@@ -288,6 +272,7 @@ func TestAResponseLosesOnlyWhatItTookFromItsEvent(t *testing.T) {
 	response := o.MustCreate("duty", "incident", "activate", values{"title": "寻找" + name, "plan": "general", "level": "3",
 		"tasks/0/task": "沿岸搜寻", "tasks/0/units": []string{fixture.Village}})
 	o.step("duty", response, "link", nil, values{"record": event.ID.String(), "relation": "follows"})
+	o.Take("duty", o.MustRecord(event.ID), matter.StepReword, matter.Input{Wording: "修路款的事"})
 	o.expectOnPage("cadre", response, true, name, "修路款的事")
 	o.amend("duty", event, values{"restricted": "minor"})
 	o.expectOnPage("cadre", response, false, name, "修路款的事")
@@ -330,7 +315,7 @@ func TestTheAccusedDoesNotReadAnAdditionThatWasKeptApart(t *testing.T) {
 		t.Fatalf("the addition was not kept apart: %v", err)
 	}
 	o.accuse(r, o.UserID("mayor"))
-	o.expectOnPage("leader", apart, true, phone, "孩子被打")
+	o.expectOnPage("leader", apart, true, "孩子被打")
 	o.expectOnPage("mayor", apart, false, name, phone, "孩子被打")
 	if shown, err := o.Reveal(o.People["mayor"], apart.ID, "reporter_phone", o.FirstCode("reveal_reason"), ""); shown.Value == phone {
 		t.Errorf("the accused reveals the telephone: %v", err)

@@ -77,8 +77,8 @@ func TestAUnitReadsOnlyTheDesksWording(t *testing.T) {
 	o := newOffice(t)
 	r := o.ticket(welfareReport())
 	proposal := o.page("duty", r).Wording
-	if !proposal.Missing || !strings.Contains(proposal.Text, "低保名单没有公示") || !strings.Contains(proposal.Text, "发生地点：后山路12号") ||
-		strings.Contains(proposal.Text, name) {
+	if !proposal.Missing || !strings.Contains(proposal.Draft, "低保名单没有公示") || !strings.Contains(proposal.Draft, "发生地点：后山路12号") ||
+		strings.Contains(proposal.Draft, name) || proposal.Text != "" || !strings.Contains(fmt.Sprint(proposal.Concerns), "12号") {
 		t.Errorf("the proposal is %+v", proposal)
 	}
 	o.dispatch(r, "")
@@ -106,7 +106,8 @@ func TestAUnitReadsOnlyTheDesksWording(t *testing.T) {
 	o.expectAskedToWord(r, false)
 
 	o.step("duty", r, "release_reporter", nil, nil)
-	o.expectOnPage("cadre", r, true, tellingWords...)
+	o.expectOnPage("cadre", r, true, name, phone)
+	o.expectOnPage("cadre", r, false, tellingWords...)
 	o.Verify()
 }
 
@@ -260,7 +261,7 @@ func TestAUnitOpensOnlyTheAttachmentsThatTheDeskGaveIt(t *testing.T) {
 	later := o.attach(box, r, "身份证的正面.txt")
 	o.expectOpens("cadre", r, later, false)
 	o.step("duty", r, "release_reporter", nil, nil)
-	o.expectOpens("cadre", r, later, true)
+	o.expectOpens("cadre", r, later, false)
 
 	lead := o.dispatch(o.call(), "")
 	duplicate := o.ticket(welfareReport())
@@ -288,14 +289,14 @@ func TestAWithheldReportIsWordedWhereverItsTextWent(t *testing.T) {
 	o.expectOnPage("cadre", errand, false, tellingWords...)
 	o.expectAskedToWord(errand, false)
 
-	lead := o.dispatch(o.MustCreate("duty", "event", "register", values{"title": "低保公示", "type": "01", "scale": "01"}), "")
+	lead := o.dispatch(o.MustCreate("duty", "event", "register", values{"title": "低保公示", "type": "01", "scale": "01"}), "低保公示")
 	duplicate := o.ticket(welfareReport())
 	o.merge(duplicate, lead)
 	o.add(duplicate, "瘸腿的那户也没有评上")
 	o.expectOnPage("cadre", lead, false, "瘸腿")
 	o.expectOnPage("duty", lead, true, "还没有转述给")
-	o.reword(lead, "另有一户没有评上")
-	o.expectOnPage("cadre", lead, true, "低保公示", "另有一户没有评上")
+	o.reword(lead, o.page("duty", lead).Wording.Text)
+	o.expectOnPage("cadre", lead, true, "低保公示", "那户也没有评上")
 
 	event := o.ticket(welfareReport())
 	response := o.MustCreate("duty", "incident", "activate", values{"title": "聚集", "plan": "general", "level": "3",

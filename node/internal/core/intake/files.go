@@ -38,10 +38,15 @@ func (in Intake) lackingFiles(r *domain.Record) (targets []string, err error) {
 	return targets, nil
 }
 
+// givesFiles reports whether the caller may give a report's attachments. They have to look at them first.
+func (in Intake) givesFiles(c policy.Caller, def *domain.Definition, r *domain.Record) bool {
+	return in.matters.Protection.MayWord(c, def, r) && in.matters.Protection.AccessOf(c, r).OpensFiles(r)
+}
+
 // annotateFiles asks the desk whether the units may open a report's attachments.
 func (in Intake) annotateFiles(v *view.Viewer, f lookup.Found, out *api.Record) error {
 	targets, err := in.lackingFiles(f.Record)
-	if len(targets) == 0 || !records.IsOpen(f.Def, f.Record) || !in.matters.Protection.MayWord(v.Caller, f.Def, f.Record) {
+	if len(targets) == 0 || !records.IsOpen(f.Def, f.Record) || !in.givesFiles(v.Caller, f.Def, f.Record) {
 		return err
 	}
 	names := in.names(targets)
@@ -59,7 +64,7 @@ func (in Intake) giveFiles(ctx context.Context, c policy.Caller, id envelope.Rec
 	if err != nil {
 		return nil, err
 	}
-	if !in.matters.Protection.MayWord(c, def, r) {
+	if !in.givesFiles(c, def, r) {
 		return nil, errs.ErrForbidden
 	}
 	targets, err := in.lackingFiles(r)

@@ -33,8 +33,10 @@ func (in Intake) reasonToHold(tenant, text string, confidential bool) (string, e
 		return "", err
 	}
 	other := cues.OtherReason()
-	noDesk, err := in.matters.Protection.LeavesNoDesk(tenant, text) // The hold then takes it to the county.
-	if cues.Accuse() || confidential || noDesk && in.matters.Ledger.Policy.Load().AboveTenant(tenant) != "" ||
+	noDesk, err := in.matters.Protection.LeavesNoDesk(tenant, text)
+	p := in.matters.Ledger.Policy.Load()
+	forCounty := noDesk && len(p.ReadersAt(domain.FamilyEvent, p.AboveTenant(tenant), p.Works)) > 0 // The hold takes it there.
+	if cues.Accuse() || confidential || forCounty ||
 		(other != "" || strings.Contains(text, "举报")) && cues.NamesColleague {
 		return matter.Informed, err
 	}

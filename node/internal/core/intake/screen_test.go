@@ -132,7 +132,7 @@ func TestRepeatedRequestRingsOnce(t *testing.T) {
 	for _, c.Key = range []string{"", c.Request, c.Request} { // A message may be written as feedback first.
 		b.note(c, r, againstMayor+"。"+threat)
 	}
-	if rang := b.ringing(); len(rang) != 1 || len(b.all(records.KindEvent)) != 2 || !slices.Equal(b.readersOf("菜刀"), []string{"duty"}) {
+	if rang := b.ringing(); len(rang) != 1 || len(b.all(records.KindEvent)) != 1 || slices.Contains(b.readersOf("菜刀"), "leader") {
 		t.Errorf("%d alarms, %d events, read by %v", len(rang), len(b.all(records.KindEvent)), b.readersOf("菜刀"))
 	}
 }
@@ -210,49 +210,33 @@ func TestAccusationByStaffIsHeld(t *testing.T) {
 			b.Take("duty", b.MustRecord(r.ID), "lift_hold", matter.Input{})
 			lifted := b.MustRecord(r.ID)
 			if fmt.Sprint(lifted.Open["restricted"], lifted.Open["class"]) != fmt.Sprint(c.more["restricted"], c.more["class"]) ||
-				!slices.Contains(b.readersOf(c.text), "leader") {
+				slices.Contains(b.readersOf(c.text), "leader") == (c.text == againstMayor) { // Whoever it mentions still does not read it.
 				t.Errorf("after lifting the hold: %v, read by %v", lifted.Open, b.readersOf(c.text))
 			}
 		})
 	}
 }
 
-func TestAccusationInAStepIsTakenOut(t *testing.T) {
+func TestAccusationInAStepStaysWholeAndIsHiddenFromWhomItMentions(t *testing.T) {
+	const facts = "两家争一块地。镇长私分补偿款。每人收了五万元。"
 	b := newOffice(t)
 	r := b.dispatched()
 	b.note(b.People["grid"], r, againstCadre)
 	b.Take("cadre", b.MustRecord(r.ID), "resolve", matter.Input{Fields: values{"result": againstMayor}})
-	b.NewCase(values{"facts": "两家争一块地。村干部私分补偿款。每人收了五万元。\n都愿意调解。"})
-	for _, words := range []string{againstCadre, againstMayor, "私分补偿款"} {
-		if got := b.readersOf(words); !slices.Equal(got, []string{"duty"}) {
+	b.NewCase(values{"facts": facts})
+	for words, want := range map[string][]string{againstCadre: {"duty", "grid", "leader"}, againstMayor: {"cadre", "duty", "grid"},
+		facts: {"mediator"}, "两家争一块地": {"mediator"}} {
+		if got := b.readersOf(words); !slices.Equal(got, want) {
 			t.Errorf("%s is read by %v", words, got)
 		}
 	}
-	if got := b.readersOf("收了五万元"); !slices.Equal(got, []string{"duty"}) || !slices.Contains(b.readersOf(`"两家争一块地。\n都愿意调解。"`), "mediator") {
-		t.Errorf("the details are read by %v, or the rest of the text is lost", got)
+	if r = b.MustRecord(r.ID); r.State != "resolved" || len(b.all(records.KindEvent)) != 1 {
+		t.Errorf("the work did not go on, or the words were moved: %s", r.State)
 	}
-	if r = b.MustRecord(r.ID); r.State != "resolved" {
-		t.Errorf("the work did not go on: %s", r.State)
-	}
-	for _, held := range b.all(records.KindEvent) {
-		if origin, _ := records.Origin(held); origin == r.ID {
-			b.Take("duty", held, "lift_hold", matter.Input{})
-		}
-	}
-	if got := b.readersOf(againstCadre); !slices.Contains(got, "cadre") {
-		t.Errorf("after lifting the hold it is read by %v", got)
+	if b.Take("duty", r, "lift_mention", matter.Input{}); !slices.Contains(b.readersOf(againstCadre), "cadre") {
+		t.Errorf("after lifting the mention it is read by %v", b.readersOf(againstCadre))
 	}
 	b.Verify()
-}
-
-func TestTextOfARestrictedCaseStaysRestrictedWhenItsHoldIsLifted(t *testing.T) {
-	b := newOffice(t)
-	r := b.NewCase(values{"restricted": "minor"})
-	b.note(b.People["mediator"], r, "孩子住在外婆家。"+againstCadre)
-	b.Take("duty", b.all(records.KindEvent)[0], "lift_hold", matter.Input{})
-	if got := b.readersOf(againstCadre); !slices.Equal(got, []string{"leader", "mediator"}) {
-		t.Errorf("it is read by %v", got)
-	}
 }
 
 func TestBribesInEverydayWords(t *testing.T) {
@@ -261,7 +245,7 @@ func TestBribesInEverydayWords(t *testing.T) {
 		"村民陈阿根说村支书收了修路老板三万块钱": true, "书记拿了人家好处才批的宅基地": true, "办低保要给村主任送两条烟": true,
 		"村支书拿了钥匙去开门": false, "给村干部送去了防汛物资": false,
 	} {
-		asked, err := intake.Of(b.Matters).Questions(b.People["grid"], api.ScreeningInput{Texts: []string{text}})
+		asked, err := intake.Of(b.Matters).Questions(b.People["grid"], api.ScreeningInput{Texts: []string{text}, Kind: "event", New: true})
 		if err != nil || (asked.Accusation != nil) != want {
 			t.Errorf("%s: %+v, %v", text, asked, err)
 		}
@@ -270,15 +254,18 @@ func TestBribesInEverydayWords(t *testing.T) {
 
 func TestOnlyOthersThanTheAccusedMaySayNo(t *testing.T) {
 	b := newOffice(t)
-	r := b.dispatched()
-	if b.note(b.sayingNo("cadre", againstMayor), r, againstMayor); !slices.Contains(b.readersOf(againstMayor), "leader") {
+	report := func(text string) *domain.Record {
+		r, err := b.Create(t.Context(), b.sayingNo("cadre", text), "event", "report", matter.Input{Fields: values{"title": text, "type": "01"}})
+		fixture.Must(t, err)
+		return r
+	}
+	if report(againstMayor).Has("restricted") {
 		t.Error("it is held after a no")
 	}
-	accused := b.sayingNo("cadre", againstCadre)
-	if b.note(accused, r, againstCadre); len(accused.Denied) > 0 || !slices.Equal(b.readersOf(againstCadre), []string{"duty"}) {
-		t.Errorf("the accused said no, and it is read by %v", b.readersOf(againstCadre))
+	own := report(againstCadre)
+	if !own.Has("restricted") {
+		t.Error("the accused said no, and it is not held")
 	}
-	own := b.MustCreate("cadre", "event", "report", values{"title": againstCadre, "type": "01"})
 	if _, err := b.Matters.Step(t.Context(), b.People["cadre"], own.ID, "lift_hold", "", matter.Input{}); !errors.Is(err, errs.ErrForbidden) {
 		t.Errorf("the accused lifts the hold: %v", err)
 	}

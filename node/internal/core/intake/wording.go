@@ -23,7 +23,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/lib/seal"
 )
 
-// withUnitsKey lists the open matters that the box entered and on which units work.
+// withUnitsKey lists the open matters on which units work.
 func withUnitsKey(custodian string) []byte { return records.KeyOf("with units", custodian) }
 
 // wordingState is how far the desk has worded a matter.
@@ -214,12 +214,11 @@ func (in Intake) annotateWording(v *view.Viewer, f lookup.Found, out *api.Record
 	if err != nil {
 		return err
 	}
-	if wording.Missing = len(s.unworded) > 0; def.ID == records.KindEvent {
-		wording.Contact = hasContact(r)
-	} else if len(wording.NoContact) == 0 { // Its handlers read the report itself.
-		wording.Steps = slices.DeleteFunc(wording.Steps, func(id string) bool {
+	isEvent := def.Family == domain.FamilyEvent && def.ID != records.KindLegalAid
+	if wording.Missing, wording.Contact = len(s.unworded) > 0, isEvent && hasContact(r); len(wording.NoContact) == 0 {
+		wording.Steps = slices.DeleteFunc(wording.Steps, func(id string) bool { // Mediators and a petition's handlers read the report itself.
 			step, _ := def.Step(id)
-			return step.Holder == domain.HolderTo || step.Converts()
+			return step.Holder == domain.HolderTo && !isEvent || step.Converts() && step.Opens.Kind == records.KindMediation
 		})
 	}
 	if !wording.Missing { // The desk has confirmed it.
@@ -312,12 +311,14 @@ func (in Intake) awaitedWordings(_ context.Context, v *view.Viewer) (rows []view
 	tenant := v.Policy.HomeOf(v.Caller, in.matters.Ledger.Organisation())
 	err = in.matters.Ledger.EachBetween(withUnitsKey(tenant), 0, math.MaxInt64, func(r *domain.Record) error {
 		def, known := v.Policy.Definition(r.Definition)
-		units := in.lacking(r, protection.Working(r), protection.Access.ReadsWords)
-		if !known || len(units) == 0 || !in.matters.Protection.MayWord(v.Caller, def, r) {
+		if !known || !protection.IsReport(r) {
 			return nil
 		}
 		s, err := wordingOf(v, def, r)
-		if len(s.unworded) > 0 {
+		if len(s.unworded) == 0 || !in.matters.Protection.MayWord(v.Caller, def, r) {
+			return err
+		}
+		if units := in.lacking(r, protection.Working(r), protection.Access.ReadsWords); len(units) > 0 {
 			rows = append(rows, view.InboxRow{Key: "wording/" + r.ID.String(), Group: view.GroupApprove, Matter: new(v.See(def, r)),
 				Progress: lacksWording(v, in.names(units), s), Action: view.InboxAction{Title: v.Say("去转述", "Word it")}})
 		}

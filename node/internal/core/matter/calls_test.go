@@ -57,8 +57,11 @@ func TestSecondCallIsRegisteredAndMerged(t *testing.T) {
 		if added.ID != lead.ID.String() || added.Calls != 2 || added.Urgency != "urgent" || (lead.Urged > 0) != (who == "duty") {
 			t.Errorf("%s: the lead is %+v", who, added.RecordRow)
 		}
-		if page := shownTo(b, "cadre", lead); !strings.Contains(page, "的补充：水进屋了") || strings.Contains(page, "吕") {
+		if page := shownTo(b, "cadre", lead); strings.Contains(page, "的补充：水进屋了") != (who == "cadre") || strings.Contains(page, "吕") {
 			t.Errorf("%s: the unit reads %s", who, page)
+		}
+		if wording := pageOf(b, "duty", lead).Wording; !wording.Missing || !strings.Contains(wording.Text, "补充：水进屋了") {
+			t.Errorf("%s: the desk is offered %+v", who, wording)
 		}
 		b.Take("duty", call, "unmerge_from", matter.Input{Note: "是另一处"})
 		if calls := pageOf(b, "duty", lead).Calls; calls != 0 {
@@ -120,8 +123,8 @@ func TestCallThatAnEarlierReleaseRecordedStillShows(t *testing.T) {
 		t.Error("the number is for the desk alone")
 	}
 	addCall(b, "duty", r, values{"title": "还没清", "reporter_phone": "13905750005"})
-	if page := shownTo(b, "station", r); !strings.Contains(page, "又有来电：很臭") || !strings.Contains(page, "第 3 次来电已记入") {
-		t.Errorf("the unit reads %s", page)
+	if page := shownTo(b, "duty", r); !strings.Contains(page, "又有来电：很臭") || !strings.Contains(page, "第 3 次来电已记入") {
+		t.Errorf("the desk reads %s", page)
 	}
 }
 
@@ -218,6 +221,7 @@ func TestCallOnAWithheldReportHidesItsCallerToo(t *testing.T) {
 	}
 	b.Take("duty", b.Take("duty", lead, "accept", matter.Input{}), "dispatch", matter.Input{Inputs: values{"to": fixture.Village}})
 	addCall(b, "duty", lead, values{"title": "何美娟反映夜里还在打牌", "reporter_name": "何美娟"})
+	b.Take("duty", b.MustRecord(lead.ID), matter.StepReword, matter.Input{Wording: pageOf(b, "duty", lead).Wording.Text})
 	page, err := b.View(b.People["cadre"], lead.ID)
 	shown, failed := json.Marshal(page)
 	if err != nil || failed != nil || strings.Contains(string(shown), "何美娟") || !strings.Contains(string(shown), "夜里还在打牌") {

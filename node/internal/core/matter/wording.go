@@ -35,17 +35,20 @@ func (b *Matters) planWithWording(ctx context.Context, q Request) (Plan, error) 
 		wording, err := b.draftWording(q.Caller, def, r, q.Input.Wording)
 		return Plan{Drafts: []*Draft{wording}}, err
 	}
-	if step, known := def.Step(q.Step); !known || !ReachesUnits(step) {
+	step, known := def.Step(q.Step)
+	if !known || !ReachesUnits(step) {
 		return Plan{}, errs.Wrong("wording", "unknown_field", "这一步不带转述", "This step takes no wording.")
 	}
 	plan, err := b.planStep(ctx, q)
 	if err != nil || len(plan.Drafts) == 0 {
 		return plan, err
 	}
-	if q.Input.Contact {
+	if q.Input.Contact && (!step.Converts() || step.Opens.Holder == domain.FieldVillage) { // A committee knows its parties anyway.
 		units, _ := StringList(q.Input.Inputs["targets"])
 		if to := records.Text(q.Input.Inputs["to"]); to != "" {
 			units = []string{to}
+		} else if step.Converts() && r.Has(domain.FieldVillage) {
+			units = []string{r.Text(domain.FieldVillage)} // It runs the errand.
 		}
 		contact, err := b.DraftContact(q.Caller, def, r, units)
 		if err != nil {

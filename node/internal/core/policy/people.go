@@ -180,6 +180,8 @@ type Caller struct {
 	Denied []string
 	// AnswersDataRequest is set while the caller answers a request for personal data, for which they must find the person.
 	AnswersDataRequest bool
+	// Responds is set while the caller reads the scene of an emergency to which a response sends them.
+	Responds bool
 	// Allowed are the roles that have the right to what is asked. The audit names the caller's first among them.
 	Allowed []string
 }

@@ -49,13 +49,17 @@ func (b *Rules) accessTo(c policy.Caller, r *domain.Record) (a Access) {
 	case c.AnswersDataRequest || b.isCentreOf(p, c, r) || hasLegalDuty(p, c, def, r) || b.keptFromUpgrade(p, c, def, r):
 		return everything
 	default:
+		c := c
+		if c.OnShift() && b.mentionsUnitOf(r, c.User) {
+			c = c.OffShift()
+		}
 		a.Words = slices.ContainsFunc(c.Grants, func(g domain.Grant) bool { return isDesk(g.Role, r) || sawItself(p, g, r) })
 		a.Contact = slices.ContainsFunc(contactsGiven(p, c, r), func(*domain.Entry) bool { return records.IsOpen(def, r) })
 		a.RingBack = c.OnShift()
 	}
-	emergency := b.emergencyOf(p, c, r)
+	emergency := b.emergencyOf(p, c, r, a.Mentioned)
 	a.Emergency = emergency != nil
-	a.Number = a.Contact || a.Emergency && !a.Mentioned && (c.OnShift() || worksOn(p, c, emergency))
+	a.Number = a.Contact || a.Emergency && !a.Mentioned && (c.OnShift() || c.Responds || worksOn(p, c, emergency))
 	if author {
 		a.Author, a.Reporter, a.Contact, a.Number = true, true, true, true
 	}
@@ -132,8 +136,6 @@ func hasLegalDuty(p *policy.Policy, c policy.Caller, def *domain.Definition, r *
 	handles := slices.Contains(r.List(domain.FieldAssigned), user) ||
 		records.WithUnit(r) && slices.ContainsFunc(c.Actors(), func(a envelope.Actor) bool { return domain.IsOffice(p, a, r.Holder) })
 	switch {
-	case def.ID == records.KindEvent:
-		return false
 	case def.Family == domain.FamilyMediation: // Its parties are not reporters.
 		return true
 	case def.ID == records.KindPetition:
@@ -143,7 +145,7 @@ func hasLegalDuty(p *policy.Policy, c policy.Caller, def *domain.Definition, r *
 	case def.ID == records.KindLegalAid:
 		return handles || policy.HasRole(c.Grants, domain.RoleJusticeOfficer) || policy.HasRole(c.Grants, domain.RoleCountyOfficer)
 	}
-	return handles // They run an errand in the person's name.
+	return false
 }
 
 // sawItself reports whether a grant is for the unit whose staff reported what they saw, or for one above or below it.
@@ -176,8 +178,12 @@ func worksOn(p *policy.Policy, c policy.Caller, r *domain.Record) bool {
 
 // contactsGiven returns the releases of the reporter to a unit for which the caller works on a matter now. Nobody's own one counts.
 func contactsGiven(p *policy.Policy, c policy.Caller, r *domain.Record) (given []*domain.Entry) {
-	for i := range r.Appended {
-		e := &r.Appended[i]
+	entries := r.Appended
+	if source := sourceOf(r); source != nil {
+		entries = slices.Concat(source.Appended, entries)
+	}
+	for i := range entries {
+		e := &entries[i]
 		if marks.Of(*e) != marks.Released || !ByDesk(e.Actor, r) || e.Actor.User == c.User {
 			continue
 		}
@@ -196,7 +202,7 @@ func (b *Rules) keptFromUpgrade(p *policy.Policy, c policy.Caller, def *domain.D
 	if r.CreatedAt >= b.upgradedAt || !records.IsOpen(def, r) {
 		return false
 	}
-	if records.FromOutside(r) {
+	if records.FromOutside(firstReport(r)) {
 		return slices.ContainsFunc(contactsGiven(p, c, r), func(e *domain.Entry) bool { return e.At < b.upgradedAt })
 	}
 	return slices.ContainsFunc(workingAs(p, c, r), func(target string) bool {
@@ -205,13 +211,16 @@ func (b *Rules) keptFromUpgrade(p *policy.Policy, c policy.Caller, def *domain.D
 				return e.At < b.upgradedAt
 			}
 		}
-		return false
+		return sourceOf(r) != nil // It has had the successor from the start.
 	})
 }
 
 // emergencyOf returns the open emergency that a report is or was merged into, if the caller is on its team. Otherwise it is nil.
-// For the desk a cry that still rings is one already. Nobody opens a report by making it an emergency themselves, and no unit does.
-func (b *Rules) emergencyOf(p *policy.Policy, c policy.Caller, r *domain.Record) *domain.Record {
+// For the desk a cry that still rings is one already. Neither a unit nor somebody mentioned opens a report by making it one.
+func (b *Rules) emergencyOf(p *policy.Policy, c policy.Caller, r *domain.Record, mentioned bool) *domain.Record {
+	if c.Responds {
+		return r
+	}
 	if r.Merged() {
 		parent, err := b.ledger.Record(r.Parent)
 		if err != nil {
@@ -226,7 +235,7 @@ func (b *Rules) emergencyOf(p *policy.Policy, c policy.Caller, r *domain.Record)
 	urgent := false
 	for _, e := range records.StandingSteps(r) {
 		if slices.Contains(e.Changed, records.FieldUrgency) {
-			urgent = records.IsEmergency(r) && e.Actor.User != c.User &&
+			urgent = records.IsEmergency(r) && !(mentioned && e.Actor.User == c.User) &&
 				(e.Effect == domain.Create || e.Actor.Role == domain.RoleBox || isDesk(e.Actor.Role, r))
 		}
 	}

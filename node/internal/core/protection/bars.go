@@ -24,6 +24,9 @@ func (b *Rules) Bars(user envelope.RecordID, g domain.Grant, def *domain.Definit
 		return false
 	}
 	how := b.howMentioned(r, user)
+	if how == nobody && g.Shift != "" && b.mentionsUnitOf(r, user) {
+		how = barePost
+	}
 	if how == nobody || wasSent(p, r, envelope.Actor{User: user, Organisation: g.Organisation, Role: g.Role}) {
 		return false
 	}

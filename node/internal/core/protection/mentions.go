@@ -107,7 +107,7 @@ type text struct {
 // speaksOf returns the strongest form in which the text mentions somebody, or nobody. A lifted mention does not count.
 func (t text) speaksOf(account envelope.RecordID) (strongest form) {
 	for _, m := range t.mentions {
-		if slices.ContainsFunc(m.holders, func(h holder) bool { return t.means(m, h, account) }) && !t.isLifted(m, account) {
+		if slices.ContainsFunc(m.holders, func(h holder) bool { return t.means(m, h, account) }) && !t.isLifted(m, account.String()) {
 			strongest = max(strongest, min(m.form, fullName))
 		}
 	}
@@ -136,30 +136,33 @@ func (t text) concerns(unit string) bool {
 	})
 }
 
-func (t text) isLifted(m mention, account envelope.RecordID) bool {
+func (t text) isLifted(m mention, account string) bool {
 	return slices.ContainsFunc(t.r.Appended, func(e domain.Entry) bool {
-		if e.CustomName() != EntryMentionLifted || e.At < m.at || e.Actor.User == account {
+		if e.CustomName() != EntryMentionLifted || e.At < m.at || e.Actor.User.String() == account {
 			return false
 		}
 		lifted, _ := e.CustomValues()[KeyLifted].([]string)
-		return slices.Contains(lifted, account.String())
+		return slices.Contains(lifted, account)
 	})
 }
 
-// speaksOfUnit reports whether the text mentions a unit or one of its people, also if it went there. A village's name says where.
+// namesUnit reports whether a mention is the name of a unit, and the desk has lifted no mention since. A village's name says where.
+func (t text) namesUnit(m mention, unit string) bool {
+	isPlace := t.p.LevelOf(unit) == domain.LevelVillage || t.p.LevelOf(unit) == domain.LevelGrid
+	lifts := func(e domain.Entry) bool { return e.CustomName() == EntryMentionLifted && e.At >= m.at }
+	return m.form == unitName && slices.Contains(m.holders, holder{unit: unit}) && (m.asRespondent || !isPlace) &&
+		!slices.ContainsFunc(t.r.Appended, lifts)
+}
+
+// speaksOfUnit reports whether the text mentions a unit or one of its people, as it would if the matter went there.
 func (t text) speaksOfUnit(unit string) bool {
 	sent := *t.r
 	sent.Holder, t.r = unit, &sent
-	isPlace := t.p.LevelOf(unit) == domain.LevelVillage || t.p.LevelOf(unit) == domain.LevelGrid
-	for _, m := range t.mentions {
-		for _, h := range m.holders {
-			if m.form == unitName && h.unit == unit && (m.asRespondent || !isPlace) ||
-				m.form != unitName && domain.Within(t.p, h.unit, unit) && t.speaksOf(h.account) != nobody {
-				return true
-			}
-		}
-	}
-	return false
+	return slices.ContainsFunc(t.mentions, func(m mention) bool {
+		return t.namesUnit(m, unit) || m.form != unitName && slices.ContainsFunc(m.holders, func(h holder) bool {
+			return domain.Within(t.p, h.unit, unit) && t.speaksOf(h.account) != nobody
+		})
+	})
 }
 
 func (b *Rules) reportText(r *domain.Record) (text, error) {
@@ -197,6 +200,15 @@ func (b *Rules) howMentioned(r *domain.Record, account envelope.RecordID) form {
 		return nobody
 	}
 	return how
+}
+
+// mentionsUnitOf reports whether a report mentions somebody's village or station, or a colleague there.
+// A shift at the desk must not give them what their unit would not get.
+func (b *Rules) mentionsUnitOf(r *domain.Record, account envelope.RecordID) bool {
+	t, err := b.reportText(r)
+	return err != nil || len(t.mentions) > 0 && slices.ContainsFunc(t.p.Accounts[account].Grants, func(g domain.Grant) bool {
+		return t.p.TenantOf(g.Organisation) != g.Organisation && !t.p.Liaises(g) && t.speaksOfUnit(g.Organisation)
+	})
 }
 
 // leavesDesk reports whether somebody of the centre, or else a leader, is left to read a matter.
@@ -237,8 +249,15 @@ func (b *Rules) MentionedPeople(def *domain.Definition, r *domain.Record) (accou
 		}
 		t.mentions = append(slices.Clip(t.mentions), entry.mentions...)
 	}
+	if len(t.mentions) == 0 {
+		return nil, nil
+	}
+	units := slices.DeleteFunc(Working(r), func(unit string) bool { // Their name alone keeps the contact from them.
+		return !slices.ContainsFunc(t.mentions, func(m mention) bool { return t.namesUnit(m, unit) })
+	})
 	for id := range t.p.Accounts {
-		if len(t.mentions) > 0 && id != r.CreatedBy && t.speaksOf(id) != nobody {
+		worksThere := func(unit string) bool { return t.p.WorksAt(id.String(), unit) }
+		if id != r.CreatedBy && (t.speaksOf(id) != nobody || slices.ContainsFunc(units, worksThere)) {
 			accounts = append(accounts, id.String())
 		}
 	}

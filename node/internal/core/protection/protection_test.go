@@ -41,6 +41,12 @@ func township(t *testing.T) *apptest.Box {
 	return b
 }
 
+func putOnShift(b *apptest.Box, who string) {
+	now := b.Time.Millis()
+	b.MustCreate("duty", "shift", "plan", map[string]any{"date": "2026-03-02", "slot": "night", "start": now - 1000, "end": now + 3600_000,
+		"leader": b.UserID("leader"), "assigned": []any{b.UserID(who)}})
+}
+
 func report(words string) map[string]any {
 	return map[string]any{"title": words, "content": words, "type": "01", "village": fixture.Village,
 		"reporter_name": caller, "reporter_phone": number}
@@ -105,7 +111,7 @@ func TestOnlyTheCentreKnowsWhoCalled(t *testing.T) {
 	expect(b, "secretary", r, "")
 	r = b.Take("duty", r, matter.StepReword, matter.Input{Wording: wording})
 	expect(b, "secretary", r, "wording")
-	b.StartShift("station")
+	putOnShift(b, "station")
 	expect(b, "station", r, "story wording number") // They fetched it to ring back.
 }
 
@@ -132,7 +138,7 @@ func TestAnUndoneDispatchLeavesNothing(t *testing.T) {
 
 func TestWhoeverIsMentionedWorksFromTheWording(t *testing.T) {
 	b := township(t)
-	b.StartShift("secretary")
+	putOnShift(b, "secretary")
 	r := call(b, cards)
 	expect(b, "secretary", r, "not found")
 	_, err := b.Matters.Step(t.Context(), b.People["duty"], r.ID, "dispatch", "", withContact(to(fixture.Village)))
@@ -189,7 +195,7 @@ func TestAColleagueIsNamedExceptToWhomTheyMention(t *testing.T) {
 	expect(b, "secretary", r, "wording")
 	for who, named := range map[string]bool{"cadre": true, "secretary": false} {
 		if read := reads(b, who, r); strings.Contains(read, "测试grid") != named || !named && strings.Contains(read, b.UserID("grid")) {
-			t.Errorf("%s reads %s", who, read)
+			t.Errorf("%s reads %s", who, strings.ReplaceAll(read, "测试grid", "\n测试grid"))
 		}
 	}
 }
@@ -233,7 +239,7 @@ func TestAUnitCannotTryOutNames(t *testing.T) {
 
 func TestACryRingsForWhoeverIsOnShift(t *testing.T) {
 	b := township(t)
-	b.StartShift("secretary")
+	putOnShift(b, "secretary")
 	fields := report("骆建国把一卡通扣了，我不想活了，已经喝了农药")
 	fields["place"] = "后山水库"
 	r, err := b.TakeIn(b.Ledger.SystemCaller(fixture.Fengqiao), fields)
@@ -264,11 +270,13 @@ func TestUnitsKeepTheContactsOfOpenMattersAtTheUpgrade(t *testing.T) {
 	open, about, waiting := b.Take("duty", call(b, story), "dispatch", bare), b.Take("duty", call(b, cards), "dispatch", bare), call(b, story)
 	b.Time.Add(time.Minute)
 	fixture.Must(t, protection.ForgetUpgradeTime(b.Views.Protection))
+	b.Stop()
 	b.Reopen()
 	expect(b, "secretary", open, "story name number")
 	expect(b, "secretary", about, "")
 	waiting = b.Take("duty", waiting, "dispatch", bare)
 	b.Time.Add(time.Minute)
+	b.Stop()
 	b.Reopen()
 	expect(b, "secretary", waiting, "")
 	open = b.Take("secretary", open, "resolve", matter.Input{Fields: map[string]any{"result": "已修好"}})

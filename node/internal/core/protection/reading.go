@@ -290,7 +290,7 @@ func (b *Rules) Locks(c policy.Caller, def *domain.Definition, r *domain.Record,
 	}
 	f, has := r.SealedAt(path, seal.Full)
 	if Identifies(r, path) || !has {
-		return Identifies(r, path) || !a.Words && !(a.Emergency && a.Reads(r, path) && !records.IsStory(path)), nil
+		return Identifies(r, path) || !a.Words && (records.IsStory(path) || strings.HasPrefix(path, "people/")), nil
 	}
 	stored, err := b.open(r, f)
 	if err != nil {

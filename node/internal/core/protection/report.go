@@ -42,9 +42,17 @@ func isObservation(r *domain.Record) bool {
 	return r.Definition.ID == records.KindEvent && !by.User.IsZero() && !isDesk(by.Role, r) && !records.NamesCaller(r)
 }
 
-// HoldsWords reports whether a field of a report holds what its reporter told.
+// HoldsWords reports whether a field of a report holds what its reporter told. A place that a unit filled in does not.
 func HoldsWords(r *domain.Record, path string) bool {
-	return slices.Contains(toldFields, path) || strings.HasPrefix(path, "people/") && cameWithReport(r, path)
+	if !slices.Contains(toldFields, path) {
+		return strings.HasPrefix(path, "people/") && cameWithReport(r, path)
+	}
+	first := slices.IndexFunc(r.Steps, func(e domain.Entry) bool { return slices.Contains(e.Changed, path) })
+	if first <= 0 {
+		return true
+	}
+	by := r.Steps[first].Actor
+	return by.Role == domain.RoleBox || isDesk(by.Role, r) || by == r.Author()
 }
 
 // Identifies reports whether a field of a report says who reported it. The people whom a citizen lists may be their family.

@@ -42,6 +42,8 @@ var (
 		{"民警", "", officers}, {"警官", "警", officers}, {"协警", "警", officers}, {"辅警", "警", officers}, {"城管", "执法", officers},
 		{"委员", "", nil}, {"主席", "", nil}, {"部长", "", nil}, {"组长", "", nil},
 	}
+	// shortTitles follow a surname in speech, as in 王所.
+	shortTitles = map[string]string{"所长": "所", "站长": "站", "队长": "队", "镇长": "镇"}
 	// roleTitles stand for everybody who has a role, whatever their post.
 	roleTitles = map[string][]string{
 		domain.RoleLeader:       {"镇领导", "乡领导", "街道领导"},
@@ -52,7 +54,7 @@ var (
 	}
 	// everydayWords begin like 老王 or 小陈, or contain a title, and speak of nobody.
 	everydayWords = strings.Fields(`小区 小时 小路 小车 小桥 小河 小山 小麦 小米 小康 小学 小孩 小商 小店 小水 小池 小巷 小楼 小金额
-		老师 老年 老房 老路 老宅 老街 老楼 老桥 老是 老家 老板 老公 老乡 老花 老黄牛 老毛病 老古董 委员会 会计师`)
+		老师 老年 老房 老路 老宅 老街 老楼 老桥 老是 老家 老板 老公 老乡 老花 老黄牛 老毛病 老古董 百姓 委员会 会计师`)
 	compoundSurnames = strings.Fields("欧阳 司马 夏侯 诸葛 上官 皇甫 令狐 东方 端木 慕容 司徒 申屠")
 )
 
@@ -66,11 +68,12 @@ type term struct {
 type form uint8
 
 const (
-	nobody     form = iota // an everyday word
+	nobody     form = iota // no mention
 	barePost               // It counts within the matter's village or unit.
 	givenName              // It counts where it is used as a name.
 	looseTitle             // a surname with a title that nobody of that name holds
 	address                // a surname with a title or 老, 小 or 阿
+	everyday               // a word that only looks like one of those above
 	fullName
 	unitName
 )
@@ -91,19 +94,17 @@ type person struct {
 // terms holds words by their first character, the longest first.
 type terms map[rune][]*term
 
-// add keeps the strongest form of a word.
+// add keeps the forms of a word apart: 阿毛 may be one person's given name, and address another whose surname is 毛.
 func (all terms) add(word string, f form, by holder) {
 	first, size := utf8.DecodeRuneInString(word)
 	if size == len(word) {
 		return
 	}
-	at := slices.IndexFunc(all[first], func(t *term) bool { return t.word == word })
+	at := slices.IndexFunc(all[first], func(t *term) bool { return t.word == word && t.form == f })
 	if at < 0 {
 		all[first] = append(all[first], &term{word, f, []holder{by}})
-		slices.SortStableFunc(all[first], func(a, b *term) int { return len(b.word) - len(a.word) })
-	} else if t := all[first][at]; f > t.form {
-		t.form, t.holders = f, []holder{by}
-	} else if f == t.form && !slices.Contains(t.holders, by) {
+		slices.SortStableFunc(all[first], func(a, b *term) int { return cmp.Or(len(b.word)-len(a.word), int(b.form)-int(a.form)) })
+	} else if t := all[first][at]; !slices.Contains(t.holders, by) {
 		t.holders = append(t.holders, by)
 	}
 }
@@ -126,8 +127,11 @@ func (all terms) addPerson(who person) {
 		}
 		for _, word := range held {
 			all.add(surname+word, address, by)
+			if short, ok := shortTitles[word]; ok {
+				all.add(surname+short, address, by)
+			}
 		}
-		for _, prefix := range []string{"老", "小", "阿"} {
+		for _, prefix := range []string{"老", "小", "阿", "姓"} {
 			all.add(prefix+surname, address, by)
 		}
 	}
@@ -175,17 +179,21 @@ func (all terms) in(text string) (found []*term) {
 		if at < end {
 			continue
 		}
+		longest := ""
 		for _, t := range all[r] {
-			if !strings.HasPrefix(text[at:], t.word) || t.form == givenName && !deidentify.IsUsedAsName(text, at, at+len(t.word)) {
+			if len(t.word) < len(longest) || !strings.HasPrefix(text[at:], t.word) || t.form == looseTitle && longest != "" ||
+				t.form == givenName && !deidentify.IsUsedAsName(text, at, at+len(t.word)) {
 				continue
 			}
-			if t.form != nobody && !slices.Contains(found, t) {
-				found = append(found, t)
-			}
-			if t.form != looseTitle && t.form != unitName { // 枫源村书记 has a village and a post.
+			if longest = t.word; t.form != looseTitle && t.form != unitName { // 枫源村书记 has a village and a post.
 				end = at + len(t.word)
 			}
-			break
+			if t.form == everyday {
+				break
+			}
+			if !slices.Contains(found, t) {
+				found = append(found, t)
+			}
 		}
 	}
 	return found
@@ -241,19 +249,9 @@ func (b *Rules) currentStaff() (*staffList, error) {
 			list.add(compact(strings.TrimPrefix(o.Name, p.Name(tenant))), unitName, holder{unit: code})
 		}
 	}
-	list.addEverydayWords()
+	for _, word := range everydayWords {
+		list.add(word, everyday, holder{})
+	}
 	b.staff.Store(list)
 	return list, nil
-}
-
-func (all terms) addEverydayWords() {
-	for _, word := range everydayWords {
-		all.add(word, nobody, holder{})
-		first, _ := utf8.DecodeRuneInString(word)
-		for _, t := range all[first] {
-			if t.word == word && t.form != fullName {
-				t.form = nobody
-			}
-		}
-	}
 }

@@ -92,7 +92,8 @@ func TestCallsInALargeTownship(t *testing.T) {
 		} else if unit != fixture.Fengqiao {
 			r = b.Take(clerk, r, "dispatch", matter.Input{Inputs: map[string]any{"to": unit}, Wording: proposal.Text + proposal.Draft})
 		}
-		if read := reads(b, accused, r); strings.Contains(read, row["caller"]) || strings.Contains(read, row["phone"][7:]) {
+		if read := reads(b, accused, r); strings.Contains(read, row["caller"]) || strings.Contains(read, row["phone"]) ||
+			strings.Contains(read, "*"+row["phone"][7:]) {
 			t.Errorf("%s learns who said %q: %s", accused, row["text"], read)
 		}
 		if b.Views.Protection.AccessOf(b.People[accused], r).Mentioned {

@@ -85,11 +85,12 @@ func (b *Rules) MayWord(c policy.Caller, def *domain.Definition, r *domain.Recor
 }
 
 var (
-	houseNumber = regexp.MustCompile(`[\d一二三四五六七八九十]+(?:号楼?|幢|栋|室|单元)`)
-	// A day of the month has the same form, and so has the number of a pole or a road.
-	notAHouse       = regexp.MustCompile(`(?:月|上个?|这个?|本|每)[\d一二三四五六七八九十]+号|\d+号(?:电?线?杆|路灯|线|台风)`)
-	ownCircumstance = regexp.MustCompile(`(?:我|她|他|其|反映人)(?:家的?|的)?(?:爸|妈|父|母|丈夫|老公|老婆|老伴|妻|爱人|儿|女儿|孩子|孙|外孙|婆婆|公公|` +
-		`哥|姐|弟|妹)|(?:我|她|他|反映人)家?(?:就?住|隔壁|对门|楼[上下]|屋后)|我一个人`)
+	houseNumber = regexp.MustCompile(`[\d一二三四五六七八九十]+[号室]`)
+	// A day of the month has the same form, and so has the number of a block of flats or a pole.
+	notAHouse = regexp.MustCompile(`(?:月|上个?|这个?|本|每)[\d一二三四五六七八九十]+号|[\d一二三四五六七八九十]+号(?:楼|电?线?杆|路灯|线|台风)`)
+	// A clerk often leaves out whose family it is: 老婆残疾证快到期了.
+	ownCircumstance = regexp.MustCompile(`(?:我|她|他|其|反映人)(?:家的?|的)?(?:爸|妈|父|母|妻|爱人|儿|女儿|孩子|孙|外孙|哥|姐|弟|妹)|` +
+		`丈夫|老公|老婆|老伴|老头子|婆婆|公公|(?:我|她|他|反映人)(?:家?就?住|家?隔壁|对门|屋后|一个人)|我家`)
 )
 
 // Concerns returns why a proposed wording needs an edit or an explicit yes. r has the matter's village and units.
@@ -116,9 +117,6 @@ func (b *Rules) Concerns(r *domain.Record, wording string) (concerns []domain.Te
 	add(strings.Join(others, "、"), "写到了人名", "It names somebody")
 	add(houseNumber.FindString(notAHouse.ReplaceAllString(wording, "")), "写到了门牌", "It has a house number")
 	add(ownCircumstance.FindString(wording), "写到了反映人自己的情况", "It tells of the caller's own circumstances")
-	if deidentify.IsPrivate(wording) {
-		concerns = append(concerns, domain.Text{ZH: "写到了家事、病情等隐私", EN: "It tells of family, health or the like"})
-	}
 	return concerns, err
 }
 

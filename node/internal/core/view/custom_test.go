@@ -93,14 +93,14 @@ func TestAnEntryIsWrittenOnceAndReadBack(t *testing.T) {
 	if _, err := visits.Write(t.Context(), duty, r.ID, apptest.Visit{People: 4}); !errors.Is(err, errs.ErrKeyReused) {
 		t.Errorf("other values under the same key: %v", err)
 	}
-	if got := read(b, visits, "leader", r); !slices.Equal(got, []apptest.Visit{visit}) {
+	if got := read(b, visits, "duty", r); !slices.Equal(got, []apptest.Visit{visit}) {
 		t.Errorf("read back: %+v", got)
 	}
 	bare, err := visits.In(b.MustRecord(r.ID))
 	if visit.Said, visit.Witness = "", ""; err != nil || len(bare) != 1 || bare[0].Value != visit || bare[0].By.User != duty.User {
 		t.Errorf("without texts: %+v, %v", bare, err)
 	}
-	if got, want := line(b, "leader", r), "走访 人数：3 单位：枫源村 情况："+said+" 紧急程度：紧急 见证人：闻**"; got != want {
+	if got, want := line(b, "duty", r), "走访 人数：3 单位：枫源村 情况："+said+" 紧急程度：紧急 见证人：闻**"; got != want {
 		t.Errorf("the timeline reads %q, want %q", got, want)
 	}
 	b.Verify()
@@ -210,8 +210,8 @@ func TestTextsOfEntriesAreScreened(t *testing.T) {
 			alarms, err := b.Views.Alarms(b.People["duty"])
 			fixture.Must(t, err)
 			rings := slices.ContainsFunc(alarms.Items, func(a api.Alarm) bool { return a.Reason == records.ReasonDanger })
-			if held := !pageHas(b, "leader", r, accusation); rings != c.screened || held != c.screened {
-				t.Errorf("the threat rings: %v; the accusation is held: %v", rings, held)
+			if _, err = b.Views.Page(b.People["leader"], r.ID); rings != c.screened || err == nil && pageHas(b, "leader", r, accusation) {
+				t.Errorf("the threat rings: %v; the accused opens the matter: %v", rings, err)
 			}
 		})
 	}
@@ -232,7 +232,7 @@ func TestWhoReadsTheTextsOfAnEntry(t *testing.T) {
 		fixture.Must(t, err)
 		return strings.Join(text.Texts[:], " ")
 	}
-	if got := read(b, visits, "station", r); !slices.Equal(got, []apptest.Visit{{}, {People: 3, Said: "反映人说" + said}}) {
+	if got := read(b, visits, "station", r); !slices.Equal(got, []apptest.Visit{{Said: "（有补充，值班室还没有转述）"}, {People: 3, Said: "反映人说" + said}}) {
 		t.Errorf("a unit from which the reporter is withheld reads %+v", got)
 	}
 	if text := indexed(); !strings.Contains(text, said) || strings.Contains(text, witness) {

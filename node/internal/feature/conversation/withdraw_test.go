@@ -165,7 +165,6 @@ func TestTheAccusedWithdrawsNothing(t *testing.T) {
 		matter.Input{Inputs: map[string]any{"entries": []string{accusation}}, Note: "随另一件撤回"})
 	fixture.Must(t, err)
 	r = b.MustRecord(r.ID)
-	def, _ := b.Ledger.Policy.Load().Definition(r.Definition)
 	mentions, err := b.Views.Protection.ReportMayAccuse(r)
 	if fixture.Must(t, err); !mentions(b.UserID("leader")) || !errors.Is(withdraw(b, "leader", r, photo), errs.ErrForbidden) {
 		t.Error("withdrawn words no longer count against the accused")

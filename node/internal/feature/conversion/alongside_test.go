@@ -107,7 +107,9 @@ func TestAConversionLeavesAUnitAtWork(t *testing.T) {
 	if told := records.Ties(b.MustRecord(r.ID), marks.HasOutcome); len(told) != 2 {
 		t.Errorf("an outcome and its undoing left %d notes", len(told))
 	}
-	alongside(b, "station", send(b, call(b, nil)), "to_mediation", nil)
+	sent := send(b, call(b, nil))
+	expectWrong(b, "station", sent, "to_mediation", "reporter_withheld", matter.Input{})
+	alongside(b, "station", take(b, "duty", sent, "release_reporter", nil), "to_mediation", nil)
 	alongside(b, "duty", call(b, emergency), "to_petition", nil)
 	b.Verify()
 }
@@ -211,15 +213,11 @@ func TestAJoinedMatterStaysAtWorkAndSharesItsProtection(t *testing.T) {
 	expectState(b, aid, "applied")
 }
 
-func TestTheReporterIsReleasedToASuccessorAlone(t *testing.T) {
+func TestTheCallerGoesToTheMediatorAlone(t *testing.T) {
 	t.Parallel()
 	b := apptest.New(t)
 	r := send(b, ticket(b, nil))
 	mediation := alongside(b, "duty", r, "to_mediation", nil)
-	if rowOf(b, "duty", "reporter/"+r.ID.String()) == nil || !page(b, "mediator", mediation).Fields["parties/0/name"].Hidden {
-		t.Fatal("the desk is not asked for a withheld reporter")
-	}
-	take(b, "duty", r, "release_to_successor", nil)
 	if page(b, "mediator", mediation).Fields["parties/0/name"].Hidden || !page(b, "station", r).Fields["reporter_name"].Hidden {
 		t.Error("the reporter did not go to the mediator alone")
 	}
@@ -259,8 +257,8 @@ func TestASplitMakesOnePartWithTheCaller(t *testing.T) {
 		expectState(b, part, "dispatched")
 		expectValues(b, part, values{"reporter_name": "赵建国", "reporter_phone": callerPhone, "village": fixture.Village,
 			"restricted": r.Open["restricted"], "urgency": "normal", "people/0/name": nil})
-		if hidden := page(b, "station", part).Fields["reporter_name"].Hidden; hidden != records.FromOutside(r) {
-			t.Errorf("the reporter is withheld: %v", hidden)
+		if seen := page(b, "station", part); !seen.Fields["reporter_name"].Hidden || seen.Title != in.Inputs["content"] {
+			t.Errorf("the unit reads %q from %+v", seen.Title, seen.Fields["reporter_name"])
 		}
 		twins, err := b.System.Search.Duplicates(t.Context(), b.People["duty"], part.ID)
 		if err != nil || slices.ContainsFunc(twins.Items, func(d api.Duplicate) bool { return d.Row.ID == r.ID.String() }) {
@@ -279,7 +277,7 @@ func TestASplitMakesOnePartWithTheCaller(t *testing.T) {
 	b.Verify()
 }
 
-func TestAKnownNumberNamesOnlyACallerWhoIsNotProtected(t *testing.T) {
+func TestAKnownNumberNamesItsCallerToTheDeskAlone(t *testing.T) {
 	t.Parallel()
 	b := apptest.New(t)
 	known := func(who string) *api.KnownCaller {
@@ -290,7 +288,6 @@ func TestAKnownNumberNamesOnlyACallerWhoIsNotProtected(t *testing.T) {
 		}
 		return similar.Caller
 	}
-	ticket(b, nil)
 	call(b, values{"restricted": "minor"})
 	call(b, values{"reporter_phone": "13905850999", "people/0/phone": callerPhone})
 	if got := known("duty"); got != nil {

@@ -157,7 +157,7 @@ func TestWhoIsSentSeesTheScene(t *testing.T) {
 		t.Fatal(err)
 	}
 	b.Take("station", crew, "resolve", matter.Input{Fields: map[string]any{"result": "已救出"}})
-	if place, _ := look("station"); !place.Masked {
+	if place, phone := look("station"); !place.Hidden || !phone.Hidden {
 		t.Errorf("no longer theirs, and reads %v", place.V)
 	}
 }

@@ -158,14 +158,13 @@ func TestTheRosterGetsThePlaceOfACryButNoReporterAndNoAccusation(t *testing.T) {
 	}
 	page, err = b.View(cadre, ordinary.ID)
 	all := heard + cryPage + asJSON(b, page, err)
-	for _, secret := range []string{"何秀英", "何*", "5678", "鞭炮", "贪污"} {
+	for _, secret := range []string{"何秀英", "何*", "贪污"} {
 		if strings.Contains(all, secret) {
 			t.Errorf("%s is shown", secret)
 		}
 	}
-	_, err = b.Step(t.Context(), cadre, ordinary.ID, "accept", "", matter.Input{Fields: map[string]any{"urgency": "emergency"}})
-	if refusal, is := errors.AsType[*errs.InputError](err); !is || refusal.Fields[0].Code != "reporter_withheld" {
-		t.Errorf("opening a report by calling it an emergency: %v", err)
+	if phone := page.Fields["reporter_phone"]; !phone.Hidden || !phone.Revealable || page.Title != "邻居半夜放鞭炮" {
+		t.Errorf("of an ordinary report the roster reads %q and %+v", page.Title, phone)
 	}
 	if !records.IsEmergency(b.Take("station", b.MustRecord(cry.ID), "accept", matter.Input{})) {
 		t.Error("accepting the cry made no emergency of it")

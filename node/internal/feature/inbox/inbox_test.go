@@ -41,7 +41,7 @@ func dispatch(b *apptest.Box, r *domain.Record) *domain.Record {
 	if r.State == "reported" {
 		r = b.Take("duty", r, "accept", matter.Input{})
 	}
-	return b.Take("duty", r, "dispatch", matter.Input{Inputs: map[string]any{"to": fixture.Station}})
+	return b.Take("duty", r, "dispatch", matter.Input{Inputs: map[string]any{"to": fixture.Station}, Wording: "请到现场处理"})
 }
 
 func until(day string, row view.InboxRow) inbox.InboxPutOff {

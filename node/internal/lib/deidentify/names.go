@@ -5,15 +5,24 @@ import (
 	"strings"
 )
 
-// People returns the words of a text that seem to be people's names.
+// People returns the words of a text that are likely to be people's names. Rewrite would rather mark a word than miss a person,
+// but here a wrong guess costs a question. So a name must begin with a usual surname, and must not end like a place.
 func People(text string) (names []string) {
-	original := []rune(text)
-	for _, t := range loadLexicon().segment(folded(text)) {
-		if name := string(original[t.from:t.to]); t.name && t.to-t.from > 1 && !slices.Contains(names, name) {
-			names = append(names, name)
+	const usualSurname = 5 // its highest cost
+	l, original, runes := loadLexicon(), []rune(text), folded(text)
+	for _, t := range l.segment(runes) {
+		word := runes[t.from:t.to]
+		if !t.name || len(word) < 2 || strings.ContainsRune("路街巷弄桥岭塘苑园村坞湾滨", word[len(word)-1]) {
+			continue
+		}
+		if strings.ContainsRune("老小阿", word[0]) {
+			word = word[1:]
+		}
+		if c, known := l.surname[word[0]]; known && c < usualSurname || len(word) > 3 {
+			names = append(names, string(original[t.from:t.to]))
 		}
 	}
-	return names
+	return slices.Compact(names)
 }
 
 // IsUsedAsName reports whether a given name, which stands between two bytes of a text, speaks of a person there.

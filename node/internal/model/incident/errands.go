@@ -165,7 +165,9 @@ func (v *Viewer) TaskScene(response lookup.Found) (*api.Scene, error) {
 			domain.Restricted(f.Def, f.Record) {
 			continue
 		}
-		if s, err := v.view.SceneOf(f); s != nil || err != nil {
+		responder := *v.view
+		responder.Caller.Responds = true
+		if s, err := responder.SceneOf(f); s != nil || err != nil {
 			return s, err
 		}
 	}
