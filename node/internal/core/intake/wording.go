@@ -15,6 +15,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/core/lookup"
 	"github.com/fengqiao/fengqiao/node/internal/core/marks"
 	"github.com/fengqiao/fengqiao/node/internal/core/matter"
+	"github.com/fengqiao/fengqiao/node/internal/core/policy"
 	"github.com/fengqiao/fengqiao/node/internal/core/protection"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
 	"github.com/fengqiao/fengqiao/node/internal/core/view"
@@ -315,7 +316,11 @@ func (in Intake) awaitedWordings(_ context.Context, v *view.Viewer) (rows []view
 			return nil
 		}
 		s, err := wordingOf(v, def, r)
-		if len(s.unworded) == 0 || !in.matters.Protection.MayWord(v.Caller, def, r) {
+		if len(s.unworded) == 0 {
+			return err
+		}
+		onlyLeads := !policy.HasRole(v.Caller.Grants, domain.RoleDutyOfficer) && !v.Access(r).Reporter // It is routine work.
+		if onlyLeads || !in.matters.Protection.MayWord(v.Caller, def, r) {
 			return err
 		}
 		if units := in.lacking(r, protection.Working(r), protection.Access.ReadsWords); len(units) > 0 {

@@ -133,8 +133,17 @@ func (b *Rules) isCentreOf(p *policy.Policy, c policy.Caller, r *domain.Record) 
 // hasLegalDuty reports whether the caller cannot do their part in a matter without knowing the person.
 func hasLegalDuty(p *policy.Policy, c policy.Caller, def *domain.Definition, r *domain.Record) bool {
 	c, user := c.OffShift(), c.User.String()
-	handles := slices.Contains(r.List(domain.FieldAssigned), user) ||
-		records.WithUnit(r) && slices.ContainsFunc(c.Actors(), func(a envelope.Actor) bool { return domain.IsOffice(p, a, r.Holder) })
+	units := []string{r.Holder}
+	if def.ID == records.KindPetition {
+		for _, e := range records.StandingSteps(r) { // The unit that wrote the opinion still has to print and serve it.
+			if slices.Contains(e.Changed, "reply") {
+				units = []string{r.Holder, e.Actor.Organisation}
+			}
+		}
+	}
+	handles := slices.Contains(r.List(domain.FieldAssigned), user) || slices.ContainsFunc(c.Grants, func(g domain.Grant) bool {
+		return g.Organisation != r.Custodian && !p.Liaises(g) && slices.Contains(units, g.Organisation)
+	})
 	switch {
 	case def.Family == domain.FamilyMediation: // Its parties are not reporters.
 		return true

@@ -2,6 +2,7 @@ package petitions_test
 
 import (
 	"errors"
+	"strings"
 	"testing"
 
 	"github.com/fengqiao/fengqiao/node/domain"
@@ -31,7 +32,9 @@ func TestProxyCarriesThePetitionAndItsAnswer(t *testing.T) {
 				t.Errorf("%s reads %s: %v", who, path, err)
 			}
 		}
-		o.expect("colleague", r, "mandate", "楼**")
+		if text := o.expect("colleague", r, "mandate", "测试cadre"); strings.Contains(text, "楼") {
+			t.Errorf("a colleague prints the petitioner: %s", text)
+		}
 		if r = o.accept(r); o.row("cadre", r).Key != "" {
 			t.Error("the proxy has a row before there is an answer")
 		}

@@ -36,7 +36,8 @@ func TestOnlyOrdinaryEventsHaveATopic(t *testing.T) {
 		maps.Copy(fields, c.fields)
 		b.Advance(time.Second)
 		desk := b.People["duty"] // The desk says that it is no accusation, or the matter would be held.
-		asked, err := intake.Of(b.Matters).Questions(desk, api.ScreeningInput{Texts: []string{fmt.Sprint(fields["content"])}})
+		asked, err := intake.Of(b.Matters).Questions(desk, api.ScreeningInput{Texts: []string{fmt.Sprint(fields["content"])},
+			Kind: "event", New: true})
 		if err != nil {
 			t.Fatal(err)
 		}
