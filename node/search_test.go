@@ -234,7 +234,8 @@ func TestSearchShowsWhatIsSeen(t *testing.T) {
 				if err != nil && !errors.Is(err, service.ErrNotFound) {
 					t.Fatal(err)
 				}
-				if err == nil && rank[view.Sight] >= rank[class] && holds(r, word) {
+				withheld := class == "team" && view.Fields["people/0/phone"].Hidden // That may be the caller.
+				if err == nil && !withheld && rank[view.Sight] >= rank[class] && holds(r, word) {
 					want = append(want, r.ID.String())
 				}
 			}
@@ -728,7 +729,7 @@ func TestSimilar(t *testing.T) {
 		},
 	)
 	for who, want := range map[string][2]int{ // people, duplicates
-		"leader": {4, 2}, "duty": {3, 2}, "cadre": {1, 1}, "other cadre": {0, 0}, "mediator": {1, 0}, "other mediator": {0, 0},
+		"leader": {1, 2}, "duty": {3, 2}, "cadre": {1, 1}, "other cadre": {0, 0}, "mediator": {1, 0}, "other mediator": {0, 0},
 		"station": {0, 0},
 	} {
 		out, err := w.node.Box.Similar(t.Context(), w.people[who], "event", draft, "")
@@ -739,7 +740,7 @@ func TestSimilar(t *testing.T) {
 			t.Errorf("%s: %d matters of the person, %d duplicates, want %v", who, len(out.People), len(out.Duplicates), want)
 		}
 		for _, d := range out.Duplicates {
-			if d.Score < 60 || len(d.Reasons) != 3 {
+			if d.Score < 60 || (len(d.Reasons) == 3) == (who == "leader") { // A leader does not learn that the number is the same.
 				t.Errorf("%s: %d, %v", who, d.Score, d.Reasons)
 			}
 		}

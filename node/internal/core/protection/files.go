@@ -71,7 +71,8 @@ func (b *Rules) WithholdsFile(c policy.Caller, r *domain.Record, file domain.Fil
 	p := b.ledger.Policy.Load()
 	f, err := b.ReportedFile(r, file)
 	given := slices.ContainsFunc(f.GivenTo, func(target string) bool {
-		return target == c.User.String() || slices.ContainsFunc(c.Grants, func(g domain.Grant) bool { return domain.Within(p, g.Organisation, target) })
+		isWithin := func(g domain.Grant) bool { return domain.Within(p, g.Organisation, target) }
+		return target == c.User.String() || slices.ContainsFunc(c.Grants, isWithin)
 	})
 	withheld := slices.ContainsFunc(f.Reports, func(report *domain.Record) bool {
 		a := b.AccessOf(c, report)

@@ -5,6 +5,8 @@ import (
 	"iter"
 	"slices"
 
+	"github.com/fengqiao/fengqiao/node/internal/core/lookup"
+
 	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/core/ledger"
@@ -25,6 +27,7 @@ const KeyLifted = "accounts"
 type mention struct {
 	*term
 	at           int64
+	by           envelope.RecordID // who typed it; a correction does not shut out the clerk who made it
 	asRespondent bool
 }
 
@@ -50,14 +53,14 @@ func (b *Rules) mentionsIn(staff *staffList, r *domain.Record) ([]mention, error
 		return known.found, nil
 	}
 	read, complete := reportMentions{last: r.LastA, appended: len(r.Appended)}, true
-	for f, at := range reportedValues(r) {
+	for f, e := range reportedValues(r) {
 		text, err := b.ledger.Open(r, f)
 		if err != nil && !ledger.Unreadable(err) {
 			return nil, err
 		}
 		complete = complete && err == nil // Its key may still come.
 		for _, t := range staff.in(text) {
-			read.found = append(read.found, mention{t, at, f.Path == fieldRespondent})
+			read.found = append(read.found, mention{t, e.At, e.Actor.User, f.Path == fieldRespondent})
 		}
 	}
 	staff.mu.Lock()
@@ -71,10 +74,10 @@ func (b *Rules) mentionsIn(staff *staffList, r *domain.Record) ([]mention, error
 	return read.found, nil
 }
 
-// reportedValues yields a reporter's words with the time at which they came. Former values count, since the history shows them.
+// reportedValues yields a reporter's words with the entry that brought them. Former values count, since the history shows them.
 // A place says where something is, also if it is somebody's house.
-func reportedValues(r *domain.Record) iter.Seq2[envelope.SealedField, int64] {
-	return func(yield func(envelope.SealedField, int64) bool) {
+func reportedValues(r *domain.Record) iter.Seq2[envelope.SealedField, *domain.Entry] {
+	return func(yield func(envelope.SealedField, *domain.Entry) bool) {
 		values := r.Sealed
 		for i := range r.Steps {
 			values = append(slices.Clip(values), r.Steps[i].WasSealed...)
@@ -83,13 +86,13 @@ func reportedValues(r *domain.Record) iter.Seq2[envelope.SealedField, int64] {
 			if f.Part != seal.Full || f.Path == FieldPlace || f.Path == fieldPoint || !HoldsWords(r, f.Path) || Identifies(r, f.Path) {
 				continue
 			}
-			if !yield(f, cmp.Or(EntryWith(r, f), &r.Steps[0]).At) {
+			if !yield(f, cmp.Or(EntryWith(r, f), &r.Steps[0])) {
 				return
 			}
 		}
 		for e := range r.Entries {
 			for _, f := range e.Written() {
-				if f.Part == seal.Full && IsReportedEntry(e) && marks.Of(*e) != marks.Reporter && !yield(f, e.At) {
+				if f.Part == seal.Full && IsReportedEntry(e) && marks.Of(*e) != marks.Reporter && !yield(f, e) {
 					return
 				}
 			}
@@ -107,7 +110,8 @@ type text struct {
 // speaksOf returns the strongest form in which the text mentions somebody, or nobody. A lifted mention does not count.
 func (t text) speaksOf(account envelope.RecordID) (strongest form) {
 	for _, m := range t.mentions {
-		if slices.ContainsFunc(m.holders, func(h holder) bool { return t.means(m, h, account) }) && !t.isLifted(m, account.String()) {
+		means := slices.ContainsFunc(m.holders, func(h holder) bool { return t.means(m, h, account) })
+		if means && (m.by != account || t.r.CreatedBy == account) && !t.isLifted(m, account.String()) {
 			strongest = max(strongest, min(m.form, fullName))
 		}
 	}
@@ -218,7 +222,12 @@ func (t text) leavesDesk(orLeader bool) bool {
 		if known && domain.Accuses(def, t.r) {
 			return policy.Knows(def, t.r, id)
 		}
-		return t.speaksOf(id) == nobody
+		if t.speaksOf(id) != nobody {
+			return false
+		}
+		// Once a unit has a restricted matter, the desk reads only its summary.
+		return !known || !domain.Restricted(def, t.r) ||
+			lookup.See(t.p, domain.Subject{User: id, Grants: t.p.Accounts[id].Grants}, def, t.r).Sight == domain.SightTeam
 	}
 	return slices.ContainsFunc(t.centres[t.r.Custodian], reads) || orLeader && slices.ContainsFunc(t.leaders[t.r.Custodian], reads)
 }

@@ -147,14 +147,16 @@ func TestWhoeverIsMentionedWorksFromTheWording(t *testing.T) {
 	}
 	r = b.Take("duty", r, "dispatch", to(fixture.Village))
 	expect(b, "secretary", r, "wording")
-	if _, err := b.Matters.Step(t.Context(), b.People["secretary"], r.ID, "lift_mention", "", matter.Input{}); !errors.Is(err, errs.ErrForbidden) {
+	_, err = b.Matters.Step(t.Context(), b.People["secretary"], r.ID, "lift_mention", "", matter.Input{})
+	if !errors.Is(err, errs.ErrForbidden) {
 		t.Errorf("he lifts his own mention: %v", err)
 	}
 	r = b.Take("duty", r, "lift_mention", matter.Input{})
 	expect(b, "secretary", r, "story wording number")
 
 	b.Time.Add(time.Minute)
-	r = b.Take("duty", r, "amend", matter.Input{Fields: map[string]any{"content": cards + "，骆建国还骂人"}, Inputs: map[string]any{"reason": "supplement"}})
+	r = b.Take("duty", r, "amend",
+		matter.Input{Fields: map[string]any{"content": cards + "，骆建国还骂人"}, Inputs: map[string]any{"reason": "supplement"}})
 	expect(b, "secretary", r, "wording")
 }
 
@@ -281,4 +283,25 @@ func TestUnitsKeepTheContactsOfOpenMattersAtTheUpgrade(t *testing.T) {
 	expect(b, "secretary", waiting, "")
 	open = b.Take("secretary", open, "resolve", matter.Input{Fields: map[string]any{"result": "已修好"}})
 	expect(b, "secretary", open, "")
+}
+
+func TestACorrectionDoesNotShutOutTheClerkWhoMadeIt(t *testing.T) {
+	b := township(t)
+	r, err := b.TakeIn(b.Ledger.SystemCaller(fixture.Fengqiao), report(story))
+	fixture.Must(t, err)
+	r = b.Take("duty", r, "amend",
+		matter.Input{Fields: map[string]any{"content": story + "，值班员已回电"}, Inputs: map[string]any{"reason": "supplement"}})
+	expect(b, "duty", r, "story name number")
+}
+
+func TestALeaderKnowsTheReporterOfARestrictedMatterThatTheDeskNoLongerReads(t *testing.T) {
+	b := township(t)
+	b.Hire("night", domain.RoleDutyOfficer, fixture.Fengqiao)
+	fields := report(story + "，测试night不管")
+	fields["restricted"] = "minor"
+	r := b.MustCreate("duty", "event", "register", fields)
+	expect(b, "mayor", r, "story")
+	r = b.Take("duty", r, "dispatch", to(fixture.Station))
+	expect(b, "mayor", r, "story wording name number")
+	expect(b, "night", r, "not found")
 }

@@ -243,7 +243,8 @@ func (rd reading) isBeforeSending(e *domain.Entry) bool {
 	p := rd.ledger.Policy.Load()
 	for _, sending := range records.AllEntries(rd.r) {
 		for _, target := range append([]string{sending.Target}, records.SentTo(&sending)...) {
-			if target != rd.r.Custodian && slices.ContainsFunc(rd.c.Actors(), func(a envelope.Actor) bool { return isAddressed(p, rd.r, a, target) }) {
+			isFor := func(a envelope.Actor) bool { return isAddressed(p, rd.r, a, target) }
+			if target != rd.r.Custodian && slices.ContainsFunc(rd.c.Actors(), isFor) {
 				return isBefore(e, &sending)
 			}
 		}

@@ -115,7 +115,8 @@ func TestCallsInALargeTownship(t *testing.T) {
 		}
 	}
 	t.Logf("of %d accusations: %d held, %d with the accused mentioned, %d need an edit or a yes, %d offer the tick for the accused's unit; "+
-		"%d stories betray their author, %d of them without a question", len(accusations), held, mentioned, asked, contactOffered, betraying, unasked)
+		"%d stories betray their author, %d of them without a question",
+		len(accusations), held, mentioned, asked, contactOffered, betraying, unasked)
 	if mentioned < len(accusations)*3/4 {
 		t.Errorf("only %d of %d accused count as mentioned", mentioned, len(accusations))
 	}

@@ -112,7 +112,7 @@ func (b *Rules) Concerns(r *domain.Record, wording string) (concerns []domain.Te
 		return concerns, err
 	}
 	others := slices.DeleteFunc(deidentify.People(wording), func(name string) bool {
-		return strings.Contains(theReporter, name) || slices.ContainsFunc(t.mentions, func(m mention) bool { return strings.Contains(m.word, name) })
+		return slices.ContainsFunc(staff, func(word string) bool { return strings.Contains(word, name) || strings.Contains(name, word) })
 	})
 	add(strings.Join(others, "、"), "写到了人名", "It names somebody")
 	add(houseNumber.FindString(notAHouse.ReplaceAllString(wording, "")), "写到了门牌", "It has a house number")

@@ -51,7 +51,8 @@ type Views struct {
 
 // New registers the hooks and jobs of the views.
 func New(l *ledger.Ledger, find *lookup.Lookup, keys *custody.Custody, attachments *files.Files, m *matter.Matters) *Views {
-	b := &Views{Ledger: l, Lookup: find, Custody: keys, Files: attachments, Protection: attachments.Protection, Matters: m, Tally: tally.New(m), Shared: countywide.New(l)}
+	b := &Views{Ledger: l, Lookup: find, Custody: keys, Files: attachments, Protection: attachments.Protection, Matters: m,
+		Tally: tally.New(m), Shared: countywide.New(l)}
 	b.ViewHooks.Kinds = map[string]KindRules{}
 	b.ViewHooks.Slots = map[any]any{}
 	b.prepare()

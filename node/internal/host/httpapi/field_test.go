@@ -23,9 +23,9 @@ func TestField(t *testing.T) {
 func (d doorway) along() {
 	id := d.create(duty, "event", values{"title": "井盖", "type": "01", "place": "老街 3 号门口"})
 	d.step(duty, id, "accept", service.Input{})
-	d.step(duty, id, "dispatch", service.Input{Inputs: values{"to": village}})
+	d.step(duty, id, "dispatch", service.Input{Inputs: values{"to": village}, Wording: "老街 3 号门口的井盖"})
 	var kept api.Record
-	if d.clients[cadre].want(200, "GET", "/records/"+id+"/along", nil, &kept); kept.Fields["place"].V != "老街 3 号门口" ||
+	if d.clients[cadre].want(200, "GET", "/records/"+id+"/along", nil, &kept); kept.Title != "老街 3 号门口的井盖" ||
 		d.record(duty, id).Dispatch.ReadAt != 0 {
 		d.Errorf("%+v", d.record(duty, id).Dispatch)
 	}

@@ -141,7 +141,7 @@ func (w *world) searched(t *testing.T, c *client, name string, o *object, role s
 	for query, may := range map[string]bool{
 		string([]rune(o.word)[1:2]): slices.Contains(o.full, role) || slices.Contains(o.text, role),
 		o.word:                      slices.Contains(o.full, role) || slices.Contains(o.text, role),
-		o.phone:                     slices.Contains(o.full, role),
+		o.phone:                     slices.Contains(o.knowing(), role),
 	} {
 		var found api.SearchResult
 		c.want(200, "GET", "/search?q="+url.QueryEscape(query), nil, &found)
@@ -179,7 +179,7 @@ func (w *world) resembles(t *testing.T, c *client, name string, o *object, role 
 			map[string]any{"kind": kind, "fields": map[string]any{"title": title, "village": place, group + "/0/phone": o.phone}},
 			&s,
 		)
-		if slices.ContainsFunc(s.People, func(r api.RecordRow) bool { return r.ID == o.id }) && !slices.Contains(o.full, role) {
+		if slices.ContainsFunc(s.People, func(r api.RecordRow) bool { return r.ID == o.id }) && !slices.Contains(o.knowing(), role) {
 			t.Errorf("a number tells of %s", name)
 		}
 		if slices.ContainsFunc(s.Duplicates, func(d api.Duplicate) bool { return d.Row.ID == o.id }) && !slices.Contains(o.full, role) &&

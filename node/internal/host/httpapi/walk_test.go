@@ -38,6 +38,7 @@ var permitted = map[string][]string{
 	"GET /records":                  business,
 	"POST /records":                 business,
 	"POST /screening":               business,
+	"POST /wording":                 business,
 	"GET /events":                   everyone,
 	"GET /decisions":                business,
 	"GET /erasings":                 everyone,
@@ -76,6 +77,7 @@ var permitted = map[string][]string{
 type object struct {
 	make          func(w *world, o *object) string // gives its id
 	full          []string                         // full values after a reason, attachments, papers
+	withheld      []string                         // those of full who do not learn the reporter
 	text          []string                         // case text with people masked
 	summary       []string                         // codes only
 	attach        []string                         // may add a file
@@ -86,6 +88,10 @@ type object struct {
 	openText      bool     // text is enough for files and papers: a notice
 	id, file      string
 	word, phone   string // stand in no other record
+}
+
+func (o *object) knowing() []string {
+	return slices.DeleteFunc(slices.Clone(o.full), func(role string) bool { return slices.Contains(o.withheld, role) })
 }
 
 // objects: own and foreign for every role: another village's, another
@@ -123,6 +129,7 @@ var objects = map[string]*object{
 			upper,
 		}, decide: []string{duty, leader}, step: "accept", act: []string{duty}, person: "people/0/name", paper: "sheet"},
 	"an event with the station": {make: dispatched(station, ""), full: []string{officer, duty, leader}, summary: []string{upper},
+		withheld: []string{officer, leader},
 		attach: []string{
 			officer,
 			duty,
@@ -130,7 +137,8 @@ var objects = map[string]*object{
 			upper,
 		}, decide: []string{duty, leader}, step: "sign", act: []string{officer, duty}, person: "people/0/name", paper: "sheet"},
 	"an event with another station": {make: dispatched(station2, ""), full: []string{duty, leader}, summary: []string{upper},
-		attach: []string{duty, leader, upper}, decide: []string{duty, leader}, step: "sign", act: []string{duty},
+		withheld: []string{leader},
+		attach:   []string{duty, leader, upper}, decide: []string{duty, leader}, step: "sign", act: []string{duty},
 		person: "people/0/name", paper: "sheet"},
 	"an event about a minor, with another station": {make: dispatched(station2, "minor"), full: []string{leader}, summary: []string{duty},
 		attach: []string{duty, leader}, decide: []string{leader}, step: "sign", person: "people/0/name", paper: "sheet"},
@@ -176,6 +184,7 @@ var objects = map[string]*object{
 	"another township's case": {make: mediation("far-justice", far, "none"), summary: []string{upper},
 		attach: nil, step: "accept", person: "parties/0/name", paper: "cover"},
 	"a petition": {make: petitioned("claim"), full: []string{petition, duty, leader}, summary: []string{upper},
+		withheld: []string{leader},
 		attach: []string{
 			petition,
 			duty,
@@ -232,7 +241,7 @@ var aboutRecords = map[string]struct {
 	"POST /records/:id/presence": {(*object).seen, func(c *client, o *object) (int, []byte) {
 		return c.do("POST", "/records/"+o.id+"/presence", map[string]any{})
 	}},
-	"POST /records/:id/reveal": {func(o *object) []string { return o.full }, func(c *client, o *object) (int, []byte) {
+	"POST /records/:id/reveal": {(*object).knowing, func(c *client, o *object) (int, []byte) {
 		return c.do("POST", "/records/"+o.id+"/reveal", map[string]any{"path": o.person, "reason": "no-such-reason"})
 	}},
 	"PUT /records/:id/files": {func(o *object) []string { return o.attach }, func(c *client, o *object) (int, []byte) {

@@ -13,6 +13,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/core/route"
 	"github.com/fengqiao/fengqiao/node/internal/system/upkeep"
 	"github.com/fengqiao/fengqiao/node/internal/testkit/apptest"
+	"github.com/fengqiao/fengqiao/node/internal/testkit/fixture"
 )
 
 const week = 7 * 24 * time.Hour
@@ -55,7 +56,8 @@ func TestBulkRevealingIsSlowedAndReported(t *testing.T) {
 		}
 	}
 	next, last := b.NewEvent("duty", "下一件"), b.NewEvent("duty", "最后一件")
-	if got := [...]int{wait("duty", next), wait("duty", last), wait("duty", first), wait("leader", next)}; got != [...]int{60, 60, 0, 0} {
+	b.Hire("night", domain.RoleDutyOfficer, fixture.Fengqiao)
+	if got := [...]int{wait("duty", next), wait("duty", last), wait("duty", first), wait("night", next)}; got != [...]int{60, 60, 0, 0} {
 		t.Errorf("two more, the first again, and another person wait %v s", got)
 	}
 	if wait("duty", b.NewEmergency()) != 0 {
