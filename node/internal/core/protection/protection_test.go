@@ -193,13 +193,13 @@ func TestAColleagueIsNamedExceptToWhomTheyMention(t *testing.T) {
 	expect(b, "cadre", r, "story")
 	expect(b, "secretary", r, "not found")
 	r = b.Take("duty", b.Take("duty", r, "accept", matter.Input{}), "dispatch", to(fixture.Village))
-	expect(b, "grid", r, "story wording")
 	expect(b, "secretary", r, "wording")
 	for who, named := range map[string]bool{"cadre": true, "secretary": false} {
 		if read := reads(b, who, r); strings.Contains(read, "测试grid") != named || !named && strings.Contains(read, b.UserID("grid")) {
-			t.Errorf("%s reads %s", who, strings.ReplaceAll(read, "测试grid", "\n测试grid"))
+			t.Errorf("%s reads %s", who, read)
 		}
 	}
+	expect(b, "grid", r, "story wording")
 }
 
 func TestAPetitionIsKnownToThoseWhoHandleIt(t *testing.T) {

@@ -54,7 +54,7 @@ var (
 	}
 	// everydayWords begin like 老王 or 小陈, or contain a title, and speak of nobody.
 	everydayWords = strings.Fields(`小区 小时 小路 小车 小桥 小河 小山 小麦 小米 小康 小学 小孩 小商 小店 小水 小池 小巷 小楼 小金额
-		老师 老年 老房 老路 老宅 老街 老楼 老桥 老是 老家 老板 老公 老乡 老花 老黄牛 老毛病 老古董 百姓 委员会 会计师`)
+		老师 老年 老房 老路 老宅 老街 老楼 老桥 老是 老家 老板 老公 老乡 老花 老黄牛 老毛病 老古董 养老 敬老 百姓 委员会 会计师`)
 	compoundSurnames = strings.Fields("欧阳 司马 夏侯 诸葛 上官 皇甫 令狐 东方 端木 慕容 司徒 申屠")
 )
 

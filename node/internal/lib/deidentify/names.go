@@ -15,6 +15,9 @@ func People(text string) (names []string) {
 		if !t.name || len(word) < 2 || strings.ContainsRune("路街巷弄桥岭塘苑园村坞湾滨", word[len(word)-1]) {
 			continue
 		}
+		if len(word) == 3 && l.everyday(word[:2]) { // as in 白天亮
+			continue
+		}
 		if strings.ContainsRune("老小阿", word[0]) {
 			word = word[1:]
 		}
