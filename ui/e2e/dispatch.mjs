@@ -320,7 +320,7 @@ export default async function ({ url, context, signIn, test }) {
     assert(stepsOf(await get(id)) === 'report,accept,note,dispatch', stepsOf(await get(id)))
   })
 
-  await test('of several dispatched together, one whose wording lacks its yes goes with topic and village, and the bar says so', async () => {
+  await test('of several dispatched together, one that lacks its yes goes with topic and village, and the bar says so', async () => {
     const titles = ['凉亭的长椅断了', '西街8号门口的长椅断了']
     const ids = []
     for (const title of titles) {

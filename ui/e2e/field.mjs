@@ -57,8 +57,8 @@ export default async function ({ url, context, signIn, test }) {
     const fields = { title, type: '01', village: home.code, place: '老街 3 号门口', reporter_phone: '13905850321',
       point: { lng: home.lng + 3000, lat: home.lat } }
     const { body } = await desk('POST', '/records', { kind: 'event', step: 'register', fields })
-    const { draft } = (await desk('GET', `/records/${body.id}`)).body.wording // The house number is confirmed.
-    await desk('POST', `/records/${body.id}/steps/dispatch`, { inputs: { to: grid }, wording: draft, contact: true })
+    const { text, draft } = (await desk('GET', `/records/${body.id}`)).body.wording
+    await desk('POST', `/records/${body.id}/steps/dispatch`, { inputs: { to: grid }, wording: text || draft, contact: true })
     await phone.locator('.task', { hasText: title }).getByRole('button', { name: '签收', exact: true }).waitFor()
     return body.id
   }
