@@ -68,7 +68,8 @@ func (p *play) dispatch(duty *client, event string, call sampleCall) error {
 		return nil
 	}
 	var sent api.RecordRow
-	if err := duty.post("/records/"+event+"/steps/dispatch", object{"inputs": object{"to": proposed.Units[0].Values.To}}, &sent); err != nil {
+	order := object{"inputs": object{"to": proposed.Units[0].Values.To}, "wording": call.Title.ZH}
+	if err := duty.post("/records/"+event+"/steps/dispatch", order, &sent); err != nil {
 		return err
 	}
 	p.say("系统根据来电内容建议交给%s，值班员照此交办。", "From the caller's words the box proposes %s, and the officer dispatches it there.",
