@@ -126,7 +126,7 @@ func (s *seeding) jobEvents(ctx context.Context, seed *jobSeed) error {
 	size, now, closing := seed.Records, time.Now(), s.walk(0, false)
 	january := func(year int) time.Time { return time.Date(year, time.January, 1, 0, 0, 0, 0, china) }
 	filing := append(closing, step{&s.duty, "archive", service.Input{Fields: map[string]any{"retention": "y5"}}})
-	sending := []step{{&s.duty, "dispatch", service.Input{Inputs: map[string]any{"to": closingUnit}}}}
+	sending := []step{{&s.duty, "dispatch", service.Input{Inputs: map[string]any{"to": closingUnit}, Wording: "请到现场处理"}}}
 	seed.Expired = make([]string, size/expiredShare)
 	for i, part := range []struct {
 		count    int

@@ -188,7 +188,7 @@ func (s *seeding) walk(n int, open bool) []step {
 		}
 	case n%4 == 0:
 		return []step{
-			{&s.duty, "dispatch", service.Input{Inputs: map[string]any{"to": demo.Township + "-S01"}}},
+			{&s.duty, "dispatch", service.Input{Inputs: map[string]any{"to": demo.Township + "-S01"}, Wording: "请到现场处理"}},
 			{&s.station, "sign", service.Input{}}, {&s.station, "feedback", note}, {&s.station, "feedback", note},
 		}
 	}
