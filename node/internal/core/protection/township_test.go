@@ -134,3 +134,13 @@ func TestCallsInALargeTownship(t *testing.T) {
 		t.Error("more calls than before need a press")
 	}
 }
+
+func TestAHouseNumberNeedsAYesWithSpacesToo(t *testing.T) {
+	b := apptest.New(t)
+	for title, asks := range map[string]bool{"老街3号门口井盖破了": true, "老街 3 号门口井盖破了": true, "老街 3 号路灯不亮": false} {
+		proposal, err := intake.ProposeWording(b.Views.For(b.People["duty"]), "event", map[string]any{"title": title})
+		if fixture.Must(t, err); len(proposal.Concerns) > 0 != asks {
+			t.Errorf("%s has the concerns %v", title, proposal.Concerns)
+		}
+	}
+}

@@ -115,7 +115,7 @@ func (b *Rules) Concerns(r *domain.Record, wording string) (concerns []domain.Te
 		return slices.ContainsFunc(staff, func(word string) bool { return strings.Contains(word, name) || strings.Contains(name, word) })
 	})
 	add(strings.Join(others, "、"), "写到了人名", "It names somebody")
-	add(houseNumber.FindString(notAHouse.ReplaceAllString(wording, "")), "写到了门牌", "It has a house number")
+	add(houseNumber.FindString(notAHouse.ReplaceAllString(strings.ReplaceAll(wording, " ", ""), "")), "写到了门牌", "It has a house number")
 	add(ownCircumstance.FindString(wording), "写到了反映人自己的情况", "It tells of the caller's own circumstances")
 	return concerns, err
 }
