@@ -5,14 +5,14 @@ import WordingBox from './WordingBox.vue'
 import { t } from './words'
 
 const props = defineProps<{ intake: Intake; rows: number }>()
-const { wording, accusing } = props.intake
+const { wording, accusing, kindID } = props.intake
 const { failed, needless } = wording
 </script>
 
 <template>
   <WordingBox
     id="call-wording" :class="{ kept: accusing || needless }" :wording="wording" :rows="rows"
-    :placeholder="t(failed ? 'failed' : 'follows')"
+    :placeholder="t(failed ? 'failed' : 'follows')" :plain="t(kindID === 'event' ? 'only' : 'inMessage')"
   />
 </template>
 

@@ -8,9 +8,18 @@ import type { Wording } from '../../shared/wording'
 import { useAltKey } from '../submitkey'
 import { t } from './words'
 
-/** `title` names one matter of several. Such a box has no keys. */
-const { wording, id = 'step-wording', rows = 3, title = '', error = '', placeholder = '', hint = '' } =
-  defineProps<{ wording: Wording; id?: string; rows?: number; title?: string; error?: string; placeholder?: string; hint?: string }>()
+const { wording, id = 'step-wording', rows = 3, title = '', error = '', placeholder = '', hint = '', plain = '' } = defineProps<{
+  wording: Wording
+  id?: string
+  rows?: number
+  /** Names one matter of several. Such a box has no keys. */
+  title?: string
+  error?: string
+  placeholder?: string
+  hint?: string
+  /** What the last line says while nothing needs attention. */
+  plain?: string
+}>()
 const { offer, text, edited, concerns, behind, agreed, doubtful, held, contact } = wording
 const reference = useReference()
 
@@ -21,7 +30,7 @@ const status = computed(() => {
   if (held.value) return `▲ ${waits}${t('unseen')}`
   if (behind.value) return `▲ ${t('behind')}`
   if (edited.value !== undefined) return t('edited')
-  return agreed.value ? `✓ ${t('agreed')}` : title || hint ? '' : t('only')
+  return agreed.value ? `✓ ${t('agreed')}` : plain
 })
 const tone = computed(() => (error || held.value ? 'red' : doubtful.value || behind.value ? 'amber' : 'soft'))
 const yes = computed(() => (held.value?.unit ? t('sendTo', { unit: held.value.unit }) : t(held.value ? 'send' : 'yes')))

@@ -8,6 +8,7 @@ export const t = dictionary({
     en: 'No proposal came. Write it yourself, or the unit reads only topic and village',
   },
   only: { zh: '承办单位只看到这段话，它也会写进给单位的消息。', en: 'The unit reads only this. It also goes into the unit’s message.' },
+  inMessage: { zh: '这段话会写进给单位的消息。', en: 'This goes into the unit’s message.' },
   check: { zh: '{concerns}。请修改或确认。', en: '{concerns}. Edit it, or confirm it.' },
   notSent: { zh: '还没有发出。', en: 'Not sent yet. ' },
   notRegistered: { zh: '还没有登记。', en: 'Not registered yet. ' },
