@@ -164,7 +164,7 @@ func TestWhatCountsAsAMention(t *testing.T) {
 	b := township(t)
 	for words, mentions := range map[string]bool{
 		"骆建国把地占了": true, "駱 建國把地占了": true, "老骆把地占了": true, "阿骆把地占了": true, "骆主任把地占了": true, "建国把地占了": true,
-		"书记把地占了": true, "枫源村支书把地占了": true, "村干部把地占了": true,
+		"书记把地占了": true, "枫源村支书把地占了": true, "村干部把地占了": true, "村里一把手把地占了": true,
 		"建国路的灯坏了": false, "周建国家的狗咬人": false, "枫源村的灯坏了": false, "孟镇长把地占了": false, "党委书记来过": false,
 	} {
 		if got := b.Views.Protection.AccessOf(b.People["secretary"], call(b, words)).Mentioned; got != mentions {

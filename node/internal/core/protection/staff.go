@@ -36,6 +36,7 @@ var (
 	titleList = []title{
 		{"书记", "", managers}, {"主任", "", cadres}, {"镇长", "", leaders}, {"乡长", "镇长", leaders},
 		{"镇书记", "书记", leaders}, {"党委书记", "书记", leaders}, {"街道书记", "书记", leaders}, {"街道主任", "主任", leaders},
+		{"一把手", "书记", managers}, {"头头", "书记", managers}, {"管事的", "书记", managers},
 		{"支书", "书记", cadres}, {"村书记", "书记", cadres}, {"社区书记", "书记", cadres},
 		{"村长", "主任", cadres}, {"村主任", "主任", cadres}, {"社区主任", "主任", cadres}, {"会计", "", cadres},
 		{"所长", "", officers}, {"站长", "", officers}, {"队长", "", officers},

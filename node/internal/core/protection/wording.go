@@ -89,8 +89,8 @@ var (
 	// A day of the month has the same form, and so has the number of a block of flats or a pole.
 	notAHouse = regexp.MustCompile(`(?:月|上个?|这个?|本|每)[\d一二三四五六七八九十]+号|[\d一二三四五六七八九十]+号(?:楼|电?线?杆|路灯|线|台风)`)
 	// A clerk often leaves out whose family it is: 老婆残疾证快到期了.
-	ownCircumstance = regexp.MustCompile(`(?:我|她|他|其|反映人)(?:家的?|的)?(?:爸|妈|父|母|妻|爱人|儿|女儿|孩子|孙|外孙|哥|姐|弟|妹)|` +
-		`丈夫|老公|老婆|老伴|老头子|婆婆|公公|(?:我|她|他|反映人)(?:家?就?住|家?隔壁|对门|屋后|一个人)|我家`)
+	ownCircumstance = regexp.MustCompile(`(?:我|她|他|其|反映人)(?:家的?|的)?(?:爸|妈|爹|娘|男人|女人|父|母|妻|爱人|儿|女儿|孩子|孙|外孙|哥|姐|弟|妹)|` +
+		`丈夫|老公|老婆|老伴|老头子|婆婆|公公|(?:我|她|他|反映人)(?:家?就?住|家?隔壁|对门|屋后|一个人)|我家|我是[^，。]{1,12}的`)
 )
 
 // Concerns returns why a proposed wording needs an edit or an explicit yes. r has the matter's village and units.

@@ -182,7 +182,9 @@ func (m matched) unfit(p *policy.Policy, code string) bool {
 func (m matched) dropUnfitChoices(p *policy.Policy) {
 	if m.learned != nil {
 		units := &m.learned.Units
-		units.Choices = slices.DeleteFunc(units.Choices, func(c precedent.LearnedChoice) bool { return m.unfit(p, c.Value) })
+		units.Choices = slices.DeleteFunc(units.Choices, func(c precedent.LearnedChoice) bool {
+			return m.unfit(p, c.Value) || m.isAbout(p, c.Value)
+		})
 	}
 }
 
@@ -265,6 +267,9 @@ func (b *Registers) draftProposals(c *route.Call, in api.SimilarInput) (DraftPro
 		return out, nil
 	}
 	m.wanted = b.fitsOf(def, draft)
+	if m.mentioned, err = b.app.Records.Protection.MentionedUnits(draft, m.text); err != nil {
+		return out, err
+	}
 	m.dropUnfitChoices(p)
 	out.Units = b.best(viewer, list, m, []string{askedUnit})
 	return out, nil

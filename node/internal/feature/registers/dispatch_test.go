@@ -166,3 +166,18 @@ func TestDangerToLifeIsNotProposedByAnEverydayType(t *testing.T) {
 		}
 	}
 }
+
+func TestAVillageIsNotProposedForACallAboutItsPeople(t *testing.T) {
+	t.Parallel()
+	b := apptest.New(t)
+	for title, proposed := range map[string]bool{"村口的垃圾没人清": true, "村口的垃圾是村书记倒的": false} {
+		fields := map[string]any{"title": title, "type": "01", "village": fixture.Village}
+		draft := apptest.Call[registers.DraftProposals](b, "duty", "proposeForDraft", "", api.SimilarInput{Kind: "event", Fields: fields})
+		query := "step=dispatch&asks=to&record=" + b.MustCreate("duty", "event", "register", fields).ID.String()
+		for _, items := range [][]registers.Proposal{draft.Units, apptest.Call[registers.ProposalList](b, "duty", "listProposals", query, nil).Items} {
+			if slices.ContainsFunc(items, func(p registers.Proposal) bool { return p.Values["to"] == fixture.Village }) != proposed {
+				t.Errorf("%s: %+v", title, items)
+			}
+		}
+	}
+}

@@ -9,6 +9,7 @@ import (
 
 	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/node/domain"
+	"github.com/fengqiao/fengqiao/node/internal/core/policy"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
 	"github.com/fengqiao/fengqiao/node/internal/core/route"
 	"github.com/fengqiao/fengqiao/node/internal/core/view"
@@ -96,6 +97,9 @@ func (b *Registers) match(
 	if m.cry, err = b.app.Intake.BecomesEmergency(viewer.Caller, r); err != nil {
 		return m, err
 	}
+	if m.mentioned, err = b.app.Records.Protection.MentionedUnits(r, ""); err != nil {
+		return m, err
+	}
 	m.learned, err = b.past.ForMatter(viewer, def, r, types)
 	m.dropUnfitChoices(viewer.Policy)
 	return m, err
@@ -118,6 +122,7 @@ func (b *Registers) best(viewer *view.Viewer, list responsibilities, m matched, 
 	if slices.Contains(asked, askedUnit) {
 		items = withLearnedUnits(viewer, m, list.withShippedUnits(viewer, m, items))
 		items = withVillage(viewer, m, list.withConflictUnits(viewer, m, items))
+		items = slices.DeleteFunc(items, func(item Proposal) bool { return m.isAbout(viewer.Policy, records.Text(item.Values[askedUnit])) })
 		items = distinctUnits(viewer.Policy, m.record.Custodian, items)
 	}
 	return items[:min(mostProposals, len(items))]
@@ -179,6 +184,14 @@ type matched struct {
 	learned *precedent.Learned // nil with too little history
 	abuse   bool               // See setTexts.
 	cry     bool               // It has an alarm of danger that nobody has judged, so its dispatch makes it an emergency.
+
+	mentioned []string // units; see isAbout
+}
+
+// isAbout reports whether a unit is a village whose people the matter mentions. A station stays on offer, because a caller
+// who speaks of the police usually wants them.
+func (m matched) isAbout(p *policy.Policy, unit string) bool {
+	return slices.Contains(m.mentioned, unit) && p.LevelOf(unit) == domain.LevelVillage
 }
 
 // textsOf is what people wrote in a matter, for words that tell what it is about.
