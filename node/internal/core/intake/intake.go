@@ -61,7 +61,8 @@ func Register(v *view.Views) {
 	hooks.Steps = append(hooks.Steps, []matter.StepHook{
 		{Take: matter.Action(stepLift, in.lift)},
 		{Take: matter.Action(stepRelease, in.release)},
-		{Take: matter.Action(stepLiftMention, in.liftMentions)},
+		{Take: matter.Action(stepLiftMention, in.decideMentions(true))},
+		{Take: matter.Action(stepRestoreMention, in.decideMentions(false))},
 		{Take: matter.Action(stepGiveFiles, in.giveFiles)},
 		{Validate: guardReportedFields},
 		{Take: matter.Action(stepFalseAlarm, in.clearCries("false_alarm"))},

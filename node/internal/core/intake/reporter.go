@@ -1,17 +1,14 @@
 package intake
 
 import (
-	"cmp"
 	"context"
 	"slices"
-	"strconv"
 	"strings"
 
 	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/node/api"
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/core/lookup"
-	"github.com/fengqiao/fengqiao/node/internal/core/matter"
 	"github.com/fengqiao/fengqiao/node/internal/core/policy"
 	"github.com/fengqiao/fengqiao/node/internal/core/protection"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
@@ -19,11 +16,8 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/lib/errs"
 )
 
-// Steps that the desk takes with one press.
-const (
-	stepRelease     = "release_reporter"
-	stepLiftMention = "lift_mention"
-)
+// stepRelease gives a unit the reporter's name and number with one press.
+const stepRelease = "release_reporter"
 
 // reached returns the offices and people who work on a matter or were told of it.
 func reached(r *domain.Record) []string {
@@ -113,59 +107,5 @@ func (in Intake) annotateReporter(v *view.Viewer, f lookup.Found, out *api.Recor
 				names+" cannot see the reporter's name or number. Give them only if the reporter agrees to be contacted."),
 			Button: &api.NextStep{Step: stepRelease, Title: v.Say("提供姓名和电话", "Give name and number")}})
 	}
-	return err
-}
-
-var mentionLifted = matter.EntryType{Name: protection.EntryMentionLifted, Title: domain.Text{ZH: "解除回避", EN: "Mention lifted"},
-	Fields: []domain.Field{{Key: protection.KeyLifted, Title: domain.Text{ZH: "与此事无关", EN: "It is not about"},
-		Type: domain.TypeCodes, Table: "accounts", Max: 500}}}
-
-// liftable returns the mentioned people whose mention the caller may lift. That takes somebody who reads all of the matter.
-func (in Intake) liftable(c policy.Caller, def *domain.Definition, r *domain.Record) ([]string, error) {
-	rules := in.matters.Protection
-	if a := rules.AccessOf(c.OffShift(), r); !a.Reporter || !a.Words || !rules.MayWord(c.OffShift(), def, r) {
-		return nil, nil
-	}
-	accounts, err := rules.MentionedPeople(def, r)
-	return slices.DeleteFunc(accounts, func(account string) bool { return account == c.User.String() }), err
-}
-
-func (in Intake) liftMentions(ctx context.Context, c policy.Caller, id envelope.RecordID) (*domain.Record, error) {
-	m := in.matters
-	r, def, err := m.Lookup.Visible(m.Ledger.Policy.Load(), c.Subject, id)
-	if err != nil {
-		return nil, err
-	}
-	accounts, err := in.liftable(c, def, r)
-	if len(accounts) == 0 || err != nil {
-		return nil, cmp.Or(err, errs.ErrForbidden)
-	}
-	c.Key = ""
-	d, err := m.DraftEntry(protection.AsDesk(c.OffShift(), r), id,
-		matter.EntryValues{Type: mentionLifted, Values: map[string]any{protection.KeyLifted: accounts}})
-	if err != nil {
-		return nil, err
-	}
-	return m.SubmitOne(ctx, d)
-}
-
-// annotateMentions tells the desk from whom words of a matter are kept.
-func (in Intake) annotateMentions(v *view.Viewer, f lookup.Found, out *api.Record) error {
-	const mostNamed = 6
-	if !policy.IsMatter(f.Def) {
-		return nil
-	}
-	accounts, err := in.liftable(v.Caller, f.Def, f.Record)
-	if len(accounts) == 0 {
-		return err
-	}
-	names := in.names(accounts[:min(len(accounts), mostNamed)])
-	if n := strconv.Itoa(len(accounts)); len(accounts) > mostNamed {
-		names += v.Say("等 "+n+" 人", " and others, "+n+" in all")
-	}
-	out.Notes = append(out.Notes, api.RecordNote{ID: "mentions",
-		Text: v.Say("此件可能提到了"+names+"，他们看不到这些原话，也看不到是谁反映的。",
-			"This matter may mention "+names+". They do not read those words, or learn who said them."),
-		Button: &api.NextStep{Step: stepLiftMention, Title: v.Say("与他们无关，解除回避", "It is not about them")}})
 	return err
 }

@@ -141,21 +141,38 @@ func (t text) concerns(unit string) bool {
 }
 
 func (t text) isLifted(m mention, account string) bool {
-	return slices.ContainsFunc(t.r.Appended, func(e domain.Entry) bool {
-		if e.CustomName() != EntryMentionLifted || e.At < m.at || e.Actor.User.String() == account {
-			return false
-		}
-		lifted, _ := e.CustomValues()[KeyLifted].([]string)
-		return slices.Contains(lifted, account)
+	return slices.ContainsFunc(Lifts(t.r), func(e domain.Entry) bool {
+		return e.At >= m.at && e.Actor.User.String() != account && slices.Contains(LiftedBy(e), account)
 	})
+}
+
+// Lifts returns the entries that lift mentions in a matter. One that lists nobody takes the earlier ones back.
+func Lifts(r *domain.Record) (standing []domain.Entry) {
+	for i := range r.Appended {
+		if r.Appended[i].CustomName() == EntryMentionLifted {
+			standing = append(standing, r.Appended[i])
+		}
+	}
+	slices.SortStableFunc(standing, func(a, b domain.Entry) int { return cmp.Compare(a.At, b.At) })
+	for i, e := range slices.Backward(standing) {
+		if len(LiftedBy(e)) == 0 {
+			return standing[i+1:]
+		}
+	}
+	return standing
+}
+
+// LiftedBy returns the accounts that such an entry lists.
+func LiftedBy(e domain.Entry) []string {
+	accounts, _ := e.CustomValues()[KeyLifted].([]string)
+	return accounts
 }
 
 // namesUnit reports whether a mention is the name of a unit, and the desk has lifted no mention since. A village's name says where.
 func (t text) namesUnit(m mention, unit string) bool {
 	isPlace := t.p.LevelOf(unit) == domain.LevelVillage || t.p.LevelOf(unit) == domain.LevelGrid
-	lifts := func(e domain.Entry) bool { return e.CustomName() == EntryMentionLifted && e.At >= m.at }
 	return m.form == unitName && slices.Contains(m.holders, holder{unit: unit}) && (m.asRespondent || !isPlace) &&
-		!slices.ContainsFunc(t.r.Appended, lifts)
+		!slices.ContainsFunc(Lifts(t.r), func(e domain.Entry) bool { return e.At >= m.at })
 }
 
 // speaksOfUnit reports whether the text mentions a unit or one of its people, as it would if the matter went there.

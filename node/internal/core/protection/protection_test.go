@@ -153,6 +153,10 @@ func TestWhoeverIsMentionedWorksFromTheWording(t *testing.T) {
 	}
 	r = b.Take("duty", r, "lift_mention", matter.Input{})
 	expect(b, "secretary", r, "story wording number")
+	r = b.Take("duty", r, "restore_mention", matter.Input{})
+	expect(b, "secretary", r, "wording")
+	r = b.Take("duty", r, "lift_mention", matter.Input{})
+	expect(b, "secretary", r, "story wording number")
 
 	b.Time.Add(time.Minute)
 	r = b.Take("duty", r, "amend",
