@@ -45,7 +45,7 @@ func hasContact(r *domain.Record) bool {
 
 // withoutContact returns those who work on a matter, cannot contact its reporter, and are not mentioned.
 func (in Intake) withoutContact(r *domain.Record) ([]string, error) {
-	targets := in.lacking(r, protection.Working(r), func(a protection.Access) bool { return a.Contact || a.Mentioned })
+	targets := in.lacking(r, protection.Working(r), func(a protection.Access) bool { return a.Number || a.Mentioned })
 	if len(targets) == 0 || !hasContact(r) {
 		return nil, nil
 	}
@@ -90,7 +90,7 @@ func (in Intake) annotateReporter(v *view.Viewer, f lookup.Found, out *api.Recor
 		return nil
 	}
 	if !in.matters.Protection.MayWord(v.Caller, def, r) {
-		if a := v.Access(r); !a.Contact && (hasContact(r) || a.Mentioned) {
+		if a := v.Access(r); !a.Number && (hasContact(r) || a.Mentioned) {
 			text := v.Say("反映人的姓名和电话由综治中心保管，需要联系时请找值班室 ",
 				"The centre keeps the reporter's name and number. Ask the desk if you need to reach them. ") + v.Policy.Phone(r.Custodian)
 			if domain.Accuses(def, r.Bare()) {

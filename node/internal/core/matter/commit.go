@@ -157,8 +157,8 @@ func (t *Turn) actor(d *Draft, r *domain.Record) (envelope.Actor, bool) {
 		return a, a.Role != ""
 	}
 	for _, g := range c.Grants {
-		a := c.Actor(g)
-		if r != nil && t.Policy().ActsUnder(c, g) && t.Policy().MayStep(a, d.Def, d.Step, r) && !t.Policy().Recuses(c.User, g, d.Def, r) {
+		a, p := c.Actor(g), t.Policy()
+		if r != nil && p.ActsUnder(c, g) && p.MayStep(a, d.Def, d.Step, r) && !p.RecusesFrom(c.User, g, d.Def, d.Step, r) {
 			return a, true
 		}
 	}

@@ -204,7 +204,7 @@ func (c Caller) Actors() []envelope.Actor {
 // writer decides again, at the place where the step comes to stand.
 func MayTake(p *Policy, c Caller, def *domain.Definition, step *domain.Step, r *domain.Record) bool {
 	return slices.ContainsFunc(c.ForStep(def, step).Grants, func(g domain.Grant) bool {
-		return !p.AwaitsLevel(g) && p.MayStep(c.Actor(g), def, step, r) && !p.Recuses(c.User, g, def, r)
+		return !p.AwaitsLevel(g) && p.MayStep(c.Actor(g), def, step, r) && !p.RecusesFrom(c.User, g, def, step, r)
 	}) && ReadsEnough(p, c.Subject, def, step, r)
 }
 

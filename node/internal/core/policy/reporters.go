@@ -12,6 +12,7 @@ import (
 // Reporters is what the policy and the ledger ask the package protection, which can read a report. The fold never asks it.
 type Reporters interface {
 	Bars(user envelope.RecordID, g domain.Grant, def *domain.Definition, r *domain.Record) bool
+	BarsStep(user envelope.RecordID, g domain.Grant, def *domain.Definition, step *domain.Step, r *domain.Record) bool
 	KnowsReporter(s domain.Subject, def *domain.Definition, r *domain.Record) bool
 	ReportMayAccuse(r *domain.Record) (func(account string) bool, error)
 }
@@ -20,6 +21,11 @@ type Reporters interface {
 // since acknowledging one ends the call to the leader.
 func (p *Policy) Recuses(user envelope.RecordID, g domain.Grant, def *domain.Definition, r *domain.Record) bool {
 	return p.Box.Reporters != nil && !user.IsZero() && p.Box.Reporters.Bars(user, g, def, r)
+}
+
+// RecusesFrom is Recuses for one step, which may also be refused to somebody who sees the matter.
+func (p *Policy) RecusesFrom(user envelope.RecordID, g domain.Grant, def *domain.Definition, step *domain.Step, r *domain.Record) bool {
+	return p.Box.Reporters != nil && !user.IsZero() && p.Box.Reporters.BarsStep(user, g, def, step, r)
 }
 
 // Hides is Recuses for sight. A cry for help and an emergency are still heard.

@@ -12,7 +12,7 @@ import (
 )
 
 // Bars reports whether a grant gives its holder nothing of a report that mentions them, or of an alarm about it. That holds until
-// the desk sends it to them. In an emergency only a full name keeps the desk out: 老王落水了 must not stop a clerk called 王.
+// the desk sends it to them. In an emergency only a name or a title keeps the desk out: 老王落水了 must not stop a clerk called 王.
 // An accusation has its named readers instead.
 func (b *Rules) Bars(user envelope.RecordID, g domain.Grant, def *domain.Definition, r *domain.Record) bool {
 	if def.ID == records.KindAlarm {
@@ -30,7 +30,7 @@ func (b *Rules) Bars(user envelope.RecordID, g domain.Grant, def *domain.Definit
 	if how == nobody || wasSent(p, r, envelope.Actor{User: user, Organisation: g.Organisation, Role: g.Role}) {
 		return false
 	}
-	return how == fullName || !isDesk(g.Role, r) || !records.Runs(def, r) && !b.cries(r)
+	return how >= address || !isDesk(g.Role, r) || !records.Runs(def, r) && !b.cries(r)
 }
 
 func (b *Rules) barsAlarm(user envelope.RecordID, g domain.Grant, alarm *domain.Record) bool {
@@ -98,4 +98,22 @@ func (b *Rules) cries(r *domain.Record) bool {
 		}
 	}
 	return false
+}
+
+// helpingSteps send help, or tell what somebody knows.
+var helpingSteps = []string{"accept", "dispatch", "assist", "told", records.StepNote, records.StepAttach}
+
+// BarsStep is Bars for one step. Whoever sees a report that mentions them, in a role of its desk, can send help and add to it.
+// They decide nothing else about it, unless it was given to their own office.
+func (b *Rules) BarsStep(user envelope.RecordID, g domain.Grant, def *domain.Definition, step *domain.Step, r *domain.Record) bool {
+	if b.Bars(user, g, def, r) {
+		return true
+	}
+	p := b.ledger.Policy.Load()
+	if !IsReport(r) || !isDesk(g.Role, r) || p.Accounts[user] == nil || user == firstReport(r).CreatedBy || domain.Accuses(def, r) ||
+		step.Effect == domain.Receipt || records.WithUnit(r) && p.TenantOf(r.Holder) == r.Holder {
+		return false
+	}
+	sendsHelp := slices.Contains(helpingSteps, step.ID) && (step.Holder != domain.HolderTo || !records.WithUnit(r))
+	return !sendsHelp && b.howMentioned(r, user) != nobody
 }

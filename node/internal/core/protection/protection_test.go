@@ -309,3 +309,33 @@ func TestALeaderKnowsTheReporterOfARestrictedMatterThatTheDeskNoLongerReads(t *t
 	expect(b, "mayor", r, "story wording name number")
 	expect(b, "night", r, "not found")
 }
+
+func TestSomebodyMentionedSendsHelpAndDecidesNothingElse(t *testing.T) {
+	b := township(t)
+	putOnShift(b, "secretary")
+	emergency := func(words string) *domain.Record {
+		fields := report(words)
+		fields["urgency"], fields["place"] = "emergency", "桥头"
+		return b.MustCreate("duty", "event", "register", fields)
+	}
+	expect(b, "secretary", emergency("骆书记带人堵在门口打人"), "not found")
+
+	r := emergency("老骆带人堵在门口打人")
+	onShift := b.Views.CallerOf(b.Ledger.Policy.Load().Accounts[b.People["secretary"].User])
+	take := func(step string, in matter.Input) error {
+		_, err := b.Matters.Step(t.Context(), onShift, r.ID, step, "", in)
+		return err
+	}
+	fixture.Must(t, take("dispatch", matter.Input{Inputs: map[string]any{"to": fixture.Station}}))
+	b.Take("station", b.MustRecord(r.ID), "feedback", matter.Input{Note: "证人是隔壁的钱水根"})
+	for step, in := range map[string]matter.Input{"take_back": {Note: "不用去"}, "dispatch": {Inputs: map[string]any{"to": fixture.Village}},
+		"resolve": {Fields: map[string]any{"result": "没事"}}} {
+		if err := take(step, in); !errors.Is(err, errs.ErrForbidden) {
+			t.Errorf("%s: %v", step, err)
+		}
+	}
+	if read := reads(b, "secretary", r); strings.Contains(read, "钱水根") || strings.Contains(read, "unit_task") {
+		t.Errorf("he reads %s", read)
+	}
+	expect(b, "secretary", r, "")
+}

@@ -215,7 +215,7 @@ func (rd reading) staffText(e *domain.Entry, text string) (string, error) {
 	if err != nil || accusation {
 		return "", err
 	}
-	if rd.Mentioned && !rd.Author && e.Target == "" && rd.isBeforeSending(e) { // Its readers spoke of the report itself.
+	if rd.Mentioned && !rd.Author && rd.isBeforeSending(e) { // Its readers spoke of the report itself.
 		return "", nil
 	}
 	if rd.Reporter && len(rd.r.Children) == 0 || !rd.mayKnowReporter(e.Actor) {

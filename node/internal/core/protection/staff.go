@@ -36,7 +36,7 @@ var (
 	titleList = []title{
 		{"书记", "", managers}, {"主任", "", cadres}, {"镇长", "", leaders}, {"乡长", "镇长", leaders},
 		{"镇书记", "书记", leaders}, {"党委书记", "书记", leaders}, {"街道书记", "书记", leaders}, {"街道主任", "主任", leaders},
-		{"一把手", "书记", managers}, {"头头", "书记", managers}, {"管事的", "书记", managers},
+		{"一把手", "书记", managers}, {"头头", "书记", managers}, {"管事的", "书记", managers}, {"当家的", "书记", managers},
 		{"支书", "书记", cadres}, {"村书记", "书记", cadres}, {"社区书记", "书记", cadres},
 		{"村长", "主任", cadres}, {"村主任", "主任", cadres}, {"社区主任", "主任", cadres}, {"会计", "", cadres},
 		{"所长", "", officers}, {"站长", "", officers}, {"队长", "", officers},
@@ -73,7 +73,8 @@ const (
 	barePost               // It counts within the matter's village or unit.
 	givenName              // It counts where it is used as a name.
 	looseTitle             // a surname with a title that nobody of that name holds
-	address                // a surname with a title or 老, 小 or 阿
+	familiar               // a surname with 老, 小, 阿 or 姓
+	address                // a surname with a title that its bearer holds
 	everyday               // a word that only looks like one of those above
 	fullName
 	unitName
@@ -133,7 +134,7 @@ func (all terms) addPerson(who person) {
 			}
 		}
 		for _, prefix := range []string{"老", "小", "阿", "姓"} {
-			all.add(prefix+surname, address, by)
+			all.add(prefix+surname, familiar, by)
 		}
 	}
 }

@@ -70,3 +70,12 @@ func TestUnitCannotTakeTheCallersReceipt(t *testing.T) {
 		t.Error("the unit is offered a new receipt")
 	}
 }
+
+func TestALeaderCannotTakeTheCallersReceipt(t *testing.T) {
+	t.Parallel()
+	w := newLinkedTown(t)
+	r, _ := w.call("路灯不亮")
+	if w.ExpectRefusal("not_yours", "leader", "giveReceipt", "id="+r.ID.String(), nil); w.page("leader", r).Portal.MayGive {
+		t.Error("the page offers it")
+	}
+}

@@ -96,9 +96,9 @@ func (b *Citizens) slipOf(r *domain.Record, at pairing) (*api.PortalSlip, error)
 }
 
 // mayGive reports whether the caller may give a receipt. Its holder rates the work, so in a unit
-// only the person who registered the matter may.
-func mayGive(p *policy.Policy, c policy.Caller, def *domain.Definition, r *domain.Record) bool {
-	if matter.IsMeasured(p, c, def) && c.User != r.CreatedBy {
+// only the person who registered the matter may. Its holder also reads the reporter's own words, and adds to them.
+func (b *Citizens) mayGive(p *policy.Policy, c policy.Caller, def *domain.Definition, r *domain.Record) bool {
+	if matter.IsMeasured(p, c, def) && c.User != r.CreatedBy || !b.app.Records.Protection.AccessOf(c, r).Reporter {
 		return false
 	}
 	step, ok := records.AnswerStep(def)
@@ -116,7 +116,7 @@ func (b *Citizens) giveReceipt(c *route.Call, id envelope.RecordID, _ route.None
 		return out, err
 	}
 	var wrong errs.InputError
-	if !mayGive(b.app.Node.Policy(), c.Caller, def, r) {
+	if !b.mayGive(b.app.Node.Policy(), c.Caller, def, r) {
 		wrong.Add("", "not_yours", "请由值班室或登记人给查询编号", "The desk, or whoever registered the matter, gives the receipt.")
 		return out, &wrong
 	}

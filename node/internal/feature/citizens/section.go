@@ -30,7 +30,7 @@ func (b *Citizens) addPortal(v *view.Viewer, f lookup.Found, out *api.Record) er
 		return err
 	}
 	out.Portal = &api.Portal{HasReceipt: holder.Has(fieldReceipt)}
-	out.Portal.MayGive = mayGive(v.Policy, v.Caller, f.Def, r) && (holder.ID == r.ID || !out.Portal.HasReceipt)
+	out.Portal.MayGive = b.mayGive(v.Policy, v.Caller, f.Def, r) && (holder.ID == r.ID || !out.Portal.HasReceipt)
 	if out.Portal.MayAnnounce, err = b.worthAnnouncing(f.Def, r); err != nil {
 		return err
 	}

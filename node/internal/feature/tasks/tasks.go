@@ -100,7 +100,8 @@ func (b *tasks) deskTask(v *view.Viewer, id envelope.RecordID) (task.Task, error
 }
 
 func (b *tasks) tells(v *view.Viewer, r *domain.Record) bool {
-	return v.Policy.Runs(v.Caller, r.Custodian) && b.app.Node.HoldsSeat(r.Custodian)
+	a := v.Access(r) // With the link, somebody mentioned could answer for the unit.
+	return v.Policy.Runs(v.Caller, r.Custodian) && b.app.Node.HoldsSeat(r.Custodian) && (a.Author || !a.Mentioned)
 }
 
 func (b *tasks) taskCopied(c *route.Call, id envelope.RecordID, _ route.None) (api.Record, error) {
