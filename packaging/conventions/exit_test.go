@@ -71,6 +71,7 @@ var ownOpenings = map[string]string{
 	"feature/matterlist.settlementOf":   "It belongs to the full export, unless checkedResult releases it.",
 	"feature/tasks.offerRewording":      "The desk reads it in a form, and may send it as a wording.",
 	"model/outward.Open":                "It stays in the office, unless Release or Outgoing releases it.",
+	"model/outward.OpenFor":             "It only decides whether a person's form may show an answer.",
 	"model/outward.answerForOthers":     "Outgoing releases it.",
 	"model/outward.addSuccessors":       "It only decides whether this box can read an answer.",
 	"model/outward.Exported":            "It only decides whether the viewer's page shows an answer.",

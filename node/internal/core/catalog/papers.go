@@ -17,6 +17,8 @@ type PaperTemplate struct {
 	// Informs: it ends by telling people what is collected of them, why, for how
 	// long, and whom to ask.
 	Informs bool `yaml:"informs" json:"-"`
+	// ForUnit: it is handed to the unit that has the matter, so it has the desk's wording whoever prints it.
+	ForUnit bool `yaml:"for_unit" json:"-"`
 	// Needs is the field without which there is nothing to print.
 	Needs string `yaml:"needs" json:"-"`
 }

@@ -16,7 +16,7 @@ import (
 // An accusation has its named readers instead.
 func (b *Rules) Bars(user envelope.RecordID, g domain.Grant, def *domain.Definition, r *domain.Record) bool {
 	if def.ID == records.KindAlarm {
-		return b.barsAlarm(user, g, r)
+		return b.isAbout(r, func(def *domain.Definition, r *domain.Record) bool { return b.Bars(user, g, def, r) || b.isAccused(user, def, r) })
 	}
 	p := b.ledger.Policy.Load()
 	if !IsReport(r) || p.Accounts[user] == nil || user == firstReport(r).CreatedBy || domain.Accuses(def, r) ||
@@ -33,7 +33,23 @@ func (b *Rules) Bars(user envelope.RecordID, g domain.Grant, def *domain.Definit
 	return how >= address || !isDesk(g.Role, r) || !records.Runs(def, r) && !b.cries(r)
 }
 
-func (b *Rules) barsAlarm(user envelope.RecordID, g domain.Grant, alarm *domain.Record) bool {
+// IsDiscreet reports whether a report stays off the screens that anybody may see, because it mentions somebody. No emergency does.
+// In doubt it stays off.
+func (b *Rules) IsDiscreet(def *domain.Definition, r *domain.Record) bool {
+	if !IsReport(r) || records.Runs(def, r) {
+		return false
+	}
+	t, err := b.reportText(r)
+	isMeant := func(h holder) bool { return t.speaksOf(h.account) != nobody }
+	return (err != nil || slices.ContainsFunc(t.mentions, func(m mention) bool { return slices.ContainsFunc(m.holders, isMeant) })) &&
+		!b.cries(r)
+}
+
+// RingsOpenly reports whether such a screen may show an alarm.
+func (b *Rules) RingsOpenly(alarm *domain.Record) bool { return !b.isAbout(alarm, b.IsDiscreet) }
+
+// isAbout reports whether an alarm is about a matter that passes a test, or that cannot be read.
+func (b *Rules) isAbout(alarm *domain.Record, test func(*domain.Definition, *domain.Record) bool) bool {
 	id, err := envelope.ParseRecordID(alarm.Text("source"))
 	if err != nil {
 		return false // It is about no matter.
@@ -43,7 +59,7 @@ func (b *Rules) barsAlarm(user envelope.RecordID, g domain.Grant, alarm *domain.
 		return !errors.Is(err, errs.ErrNotFound)
 	}
 	def, known := b.ledger.Policy.Load().Definition(r.Definition)
-	return known && def.ID != records.KindAlarm && (b.Bars(user, g, def, r) || b.isAccused(user, def, r))
+	return known && def.ID != records.KindAlarm && test(def, r)
 }
 
 // isAccused reports whether an accusation is about somebody, or may be while nobody has said whom it accuses. In doubt it is.

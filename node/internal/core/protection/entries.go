@@ -40,6 +40,11 @@ func (b *Rules) accusationIn(r *domain.Record, e *domain.Entry, words string) (t
 	return t, err
 }
 
+// Accuses reports whether words that staff made of a matter read as an accusation of somebody.
+func (b *Rules) Accuses(r *domain.Record, words string, account envelope.RecordID) (bool, error) {
+	return b.accusationOf(r, &domain.Entry{At: r.CreatedAt}, words, account)
+}
+
 // accusationOf reports whether the words of an entry accuse somebody.
 func (b *Rules) accusationOf(r *domain.Record, e *domain.Entry, words string, account envelope.RecordID) (bool, error) {
 	if b.ledger.Kinds.Embedded.Unscreened(r.Definition.ID) != "" {

@@ -262,6 +262,20 @@ func (rd reading) mayKnowReporter(by envelope.Actor) bool {
 	})
 }
 
+// LooseReport returns what somebody at the desk gets of words that came from a telephone and belong to no matter.
+func (b *Rules) LooseReport(c policy.Caller, tenant, words, phone string) (shownWords, shownPhone string) {
+	cries := danger.In(words)
+	switch mentioned := b.MayAccuse(words)(c.User.String()); {
+	case mentioned && cries:
+		return strings.Join(danger.Words(words), "、"), ""
+	case mentioned:
+		return "", ""
+	case isCentre(b.ledger.Policy.Load(), c.User, tenant) || cries && c.OnShift():
+		return words, phone
+	}
+	return HideNumbers(words), ""
+}
+
 // StoryInResponse returns what a caller reads of a story that a response took from a report.
 func (b *Rules) StoryInResponse(
 	c policy.Caller, def *domain.Definition, response, report *domain.Record, f envelope.SealedField, text string,

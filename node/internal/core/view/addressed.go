@@ -13,9 +13,14 @@ import (
 // mostAddressed is how many words of others stand above a matter, the newest first.
 const mostAddressed = 3
 
-// history returns the entries of a page's timeline.
-func (v *Viewer) history(r *domain.Record) []domain.Entry {
-	return slices.DeleteFunc(records.AllEntries(r), func(e domain.Entry) bool { return v.PointsAtHidden(&e) })
+// history returns the entries behind the lines of a page's timeline, which leaves some out.
+func history(r *domain.Record, timeline []api.TimelineEntry) (shown []domain.Entry) {
+	for _, e := range records.AllEntries(r) {
+		if len(shown) < len(timeline) && timeline[len(shown)].Op == domain.OpText(e.Op) {
+			shown = append(shown, e)
+		}
+	}
+	return shown
 }
 
 // addressed are the words of others to the reader's office: on a matter that lies
@@ -34,7 +39,7 @@ func (v *Viewer) addressed(f lookup.Found, timeline []api.TimelineEntry) (out []
 		return nil, nil
 	}
 	own := OwnOrganisations(v.Caller)
-	for i, e := range slices.Backward(v.history(r)) {
+	for i, e := range slices.Backward(history(r, timeline)) {
 		ours, t := slices.Contains(own, e.Actor.Organisation), timeline[i]
 		if e.Step == records.StepAdvise { // stands with its question
 			continue
@@ -58,7 +63,7 @@ func (v *Viewer) addressed(f lookup.Found, timeline []api.TimelineEntry) (out []
 func (v *Viewer) brought(r *domain.Record, timeline []api.TimelineEntry) (out []api.Addressed) {
 	own := OwnOrganisations(v.Caller)
 	response := v.sharedWork(r)
-	for i, e := range slices.Backward(v.history(r)) {
+	for i, e := range slices.Backward(history(r, timeline)) {
 		targets, _ := e.Inputs["targets"].([]string)
 		called := (e.Effect == domain.CopyTo || e.Effect == domain.AskAssist) &&
 			slices.ContainsFunc(targets, func(to string) bool { return v.told(r, domain.Copy{Target: to}) })

@@ -191,9 +191,31 @@ type RankedAlarms struct {
 // Cut reports whether there are more alarms than the first.
 func (a RankedAlarms) Cut() bool { return a.Raised+a.Acknowledged > int64(len(a.First)) }
 
-// RankedAlarms returns the alarms that ring at this box, up to a limit for each state. It checks no rights.
+// RankedAlarms returns the alarms of this box for a screen that anybody may see, up to a limit for each state.
 func (v *Viewer) RankedAlarms(limit int) (RankedAlarms, error) {
-	return v.rankedAlarms(v.alarmTenants(), records.AlarmRanks, limit, nil)
+	return v.mostlyKept(v.alarmTenants(), records.AlarmRanks, limit, v.Box.Protection.RingsOpenly)
+}
+
+// allRanks are records.AlarmRanks with that of a relief.
+var allRanks = []int64{records.RankCry, records.RankLifeAtRisk, records.RankRelief, 1, 2, 3, 4}
+
+// RaisedAlarms counts those of a tenant that nobody has acknowledged, without the ones that are kept from the viewer.
+func (v *Viewer) RaisedAlarms(tenant string) (int64, error) {
+	keep := v.Box.Protection.RingsOpenly
+	if def, _, known := v.Policy.Kind(records.KindAlarm); known && !v.Caller.User.IsZero() {
+		keep = func(r *domain.Record) bool { return v.Box.Protection.RingsOpenly(r) || v.hears(def, r) }
+	}
+	ranked, err := v.mostlyKept([]string{tenant}, allRanks, mostAlarms, keep)
+	return ranked.Raised, err
+}
+
+// mostlyKept is rankedAlarms for a filter that seldom refuses one. It reads all alarms only if one of the first is refused.
+func (v *Viewer) mostlyKept(tenants []string, ranks []int64, limit int, keep func(*domain.Record) bool) (RankedAlarms, error) {
+	ranked, err := v.rankedAlarms(tenants, ranks, limit, nil)
+	if slices.ContainsFunc(ranked.First, func(r *domain.Record) bool { return !keep(r) }) {
+		return v.rankedAlarms(tenants, ranks, limit, keep)
+	}
+	return ranked, err
 }
 
 // alarmTenants are those for which the box writes. The alarms of others ring elsewhere.
@@ -250,7 +272,7 @@ func (b *Views) Alarms(c policy.Caller) (api.AlarmList, error) {
 	}
 	ranks := records.AlarmRanks
 	if second != nil && second.ID == c.User.String() { // Only the leader on duty can acknowledge a relief.
-		ranks = []int64{records.RankCry, records.RankLifeAtRisk, records.RankRelief, 1, 2, 3, 4}
+		ranks = allRanks
 	}
 	ranked, err := v.heardAlarms(ranks)
 	if err != nil {
@@ -281,12 +303,7 @@ func (v *Viewer) heardAlarms(ranks []int64) (RankedAlarms, error) {
 	tenants := slices.DeleteFunc(v.alarmTenants(), func(tenant string) bool {
 		return !v.hears(def, &domain.Record{Custodian: tenant, Holder: tenant})
 	})
-	ranked, err := v.rankedAlarms(tenants, ranks, mostAlarms, nil)
-	heard := func(r *domain.Record) bool { return v.hears(def, r) }
-	if slices.ContainsFunc(ranked.First, func(r *domain.Record) bool { return !heard(r) }) {
-		return v.rankedAlarms(tenants, ranks, mostAlarms, heard)
-	}
-	return ranked, err
+	return v.mostlyKept(tenants, ranks, mostAlarms, func(r *domain.Record) bool { return v.hears(def, r) })
 }
 
 func (v *Viewer) hears(def *domain.Definition, r *domain.Record) bool {

@@ -113,7 +113,7 @@ func (s *service) byDefault(m *situation, d *matter.Draft, in matter.Input, occa
 	case m.restricted || d.Caller.User.IsZero() && !m.firm || !m.citizen && !m.ticket && !m.firm:
 		return "", nil
 	case checks:
-		return s.waitingWords(m)
+		return waitingWords(m, s.reader.Open)
 	case !m.ticket && !outward.WasAnnounced(m.def, m.r, occasion):
 		return "", nil
 	case input == "note", occasion == outward.Papers:
@@ -128,10 +128,10 @@ func (s *service) byDefault(m *situation, d *matter.Draft, in matter.Input, occa
 }
 
 // waitingWords joins the texts that wait for the desk.
-func (s *service) waitingWords(m *situation) (string, error) {
+func waitingWords(m *situation, open func(*outward.Text) (string, error)) (string, error) {
 	var all []string
 	for _, text := range m.told.Waiting {
-		words, err := s.reader.Open(&text)
+		words, err := open(&text)
 		if err != nil {
 			return "", err
 		}

@@ -73,13 +73,14 @@ func (m *situation) template(v *view.Viewer, step *domain.Step, occasion outward
 
 // proposal returns the text with which the desk's check or correction begins.
 func (s *service) proposal(v *view.Viewer, m *situation) (text string, err error) {
+	open := func(t *outward.Text) (string, error) { return s.reader.OpenFor(v, t) }
 	switch {
 	case len(m.told.Waiting) > 0:
-		return s.waitingWords(m)
+		return waitingWords(m, open)
 	case m.told.Final != nil && m.told.Final.Of.ID == m.r.ID:
-		return s.reader.Open(m.told.Final)
+		return open(m.told.Final)
 	case m.told.Ending == nil:
-		return s.reader.Open(m.told.Last(outward.Order))
+		return open(m.told.Last(outward.Order))
 	case m.restricted && m.ticket:
 		return discreet, nil
 	case m.restricted:

@@ -76,19 +76,23 @@ func (b *Archive) showDigest(v *view.Viewer, f lookup.Found, out *api.Record) er
 	}
 	rule, err := b.ArchiveRule(v.Policy)
 	if err == nil && rule != nil {
-		out.HeldDigest, err = heldDigest(v, f)
+		out.HeldDigest, err = b.heldDigest(v, f)
 	}
 	return err
 }
 
 // heldDigest returns the digest of a case for a viewer who decides on it, and nil for anybody else.
-func heldDigest(v *view.Viewer, f lookup.Found) (*api.HeldDigest, error) {
+func (b *Archive) heldDigest(v *view.Viewer, f lookup.Found) (*api.HeldDigest, error) {
 	by, reviews := reviewer(v, f.Def, f.Record)
 	if !reviews {
 		return nil, nil
 	}
 	d, err := v.Digest(f.Def, f.Record)
 	if err != nil || d.Title == "" {
+		return nil, err
+	}
+	words := d.Title + "\n" + d.Facts + "\n" + d.Terms
+	if accuses, err := b.app.Records.Protection.Accuses(f.Record, words, v.Caller.User); accuses || err != nil {
 		return nil, err
 	}
 	held := &api.HeldDigest{Title: d.Title, Facts: d.Facts, Terms: d.Terms, Seen: d.Fingerprint(),

@@ -92,7 +92,7 @@ func (b *Archive) stories(c *route.Call, _ route.None) (WaitingStories, error) {
 			out.Next = out.Items[storiesPerPage-1].ID
 			break
 		}
-		story, err := waitingStory(v, string(row.Key))
+		story, err := b.waitingStory(v, string(row.Key))
 		if err != nil {
 			return WaitingStories{}, err
 		}
@@ -104,7 +104,7 @@ func (b *Archive) stories(c *route.Call, _ route.None) (WaitingStories, error) {
 }
 
 // waitingStory returns nil for a listed case that the viewer may not review, or that has just been decided or reopened.
-func waitingStory(v *view.Viewer, key string) (*WaitingStory, error) {
+func (b *Archive) waitingStory(v *view.Viewer, key string) (*WaitingStory, error) {
 	id, err := envelope.ParseRecordID(key)
 	if err != nil {
 		return nil, err
@@ -116,7 +116,7 @@ func waitingStory(v *view.Viewer, key string) (*WaitingStory, error) {
 	if err != nil || !records.Filed(f.Def, f.Record) {
 		return nil, err
 	}
-	held, err := heldDigest(v, f)
+	held, err := b.heldDigest(v, f)
 	if held == nil || held.State != stateWaits {
 		return nil, err
 	}

@@ -18,6 +18,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/core/ledger"
 	"github.com/fengqiao/fengqiao/node/internal/core/localdb"
 	"github.com/fengqiao/fengqiao/node/internal/core/matter"
+	"github.com/fengqiao/fengqiao/node/internal/core/policy"
 	"github.com/fengqiao/fengqiao/node/internal/core/released"
 	"github.com/fengqiao/fengqiao/node/internal/core/view"
 	"github.com/fengqiao/fengqiao/node/internal/lib/danger"
@@ -241,11 +242,15 @@ func (b *Callouts) keepStray(ctx context.Context, tenant, phone, text string) er
 	}
 }
 
-// strays returns the replies that belong to no call-out, the newest first.
-func (b *Callouts) strays(tenant string) ([]ReplyText, error) {
+// strays returns the replies that belong to no call-out, the newest first. Whoever writes such a text reports something.
+func (b *Callouts) strays(c policy.Caller, tenant string) (shown []ReplyText, err error) {
 	all, err := sealedRows[ReplyText](b, bucketStrays, tenant+"/")
-	slices.Reverse(all)
-	return all, err
+	for _, r := range slices.Backward(all) {
+		if r.Text, r.Phone = b.app.Records.Protection.LooseReport(c, tenant, r.Text, r.Phone); r.Text != "" {
+			shown = append(shown, r)
+		}
+	}
+	return shown, err
 }
 
 // repliesOf returns a person's replies as a viewer may read them.

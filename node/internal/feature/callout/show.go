@@ -252,7 +252,7 @@ func (b *Callouts) list(c *route.Call, _ route.None) (CalloutList, error) {
 	slices.SortFunc(out.Items, func(x, y Callout) int { return cmp.Compare(y.At, x.At) })
 	out.People = eachOnce(out.Items, slices.DeleteFunc(all, func(r *domain.Record) bool { return r.State != "active" }))
 	if err == nil && c.Query("record") == "" {
-		out.Strays, err = b.strays(p.TenantOfCaller(c.Caller))
+		out.Strays, err = b.strays(c.Caller, p.TenantOfCaller(c.Caller))
 	}
 	return out, err
 }

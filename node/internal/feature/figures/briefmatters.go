@@ -40,12 +40,12 @@ func (w *briefing) nameMatters() (err error) {
 	return err
 }
 
-// nameable returns a matter if the brief may name it.
+// nameable returns a matter if the brief may name it. It is read out at a meeting and shown on the wall.
 func (r *reading) nameable(id envelope.RecordID) (f lookup.Found, ok bool, err error) {
 	if f, err = r.view.Read(id); errors.Is(err, errs.ErrNotFound) {
 		return f, false, nil
 	}
-	return f, err == nil && !released.Withheld(f.Def, f.Record), err
+	return f, err == nil && !released.Withheld(f.Def, f.Record) && !r.app.Records.Protection.IsDiscreet(f.Def, f.Record), err
 }
 
 // standing names the first matters of a figure that says how things stand now.

@@ -178,12 +178,11 @@ func (v *viewer) codedTexts(f lookup.Found, row api.RecordRow) (texts []exportTe
 	return texts
 }
 
-// maskedPeople returns the masked names and telephones of a matter, to those who work on it.
+// maskedPeople returns the masked names and telephones of a matter, to those who work on it. A file travels, so it has no reporter.
 func (v *viewer) maskedPeople(f lookup.Found) (names, phones []exportText, err error) {
 	if f.Sight < domain.SightTeam {
 		return nil, nil, nil
 	}
-	hidden := !v.view.Access(f.Record).Reporter
 	for _, s := range f.Record.Sealed {
 		field, ok := f.Def.FieldAt(s.Path)
 		if !ok || s.Part != seal.Full || field.Sensitivity == domain.SenseSecret ||
@@ -201,7 +200,8 @@ func (v *viewer) maskedPeople(f lookup.Found) (names, phones []exportText, err e
 			list = &names
 		}
 		onPaper := strings.HasPrefix(s.Path, "documents/") // The papers also name staff and witnesses.
-		if !onPaper && (!hidden || !protection.Identifies(f.Record, s.Path)) {
+		reported := protection.IsReport(f.Record) || !strings.HasPrefix(s.Path, "people/")
+		if !onPaper && !(reported && protection.Identifies(f.Record, s.Path)) {
 			*list = append(*list, released.Masked[released.Export](field.Mask, value))
 		}
 	}

@@ -61,12 +61,12 @@ func TestExportIsMaskedAndAudited(t *testing.T) {
 	if name != "在办-事项--清单-20260302.xlsx" {
 		t.Errorf("the file is named %q", name)
 	}
-	for _, want := range []string{"张**来电 138****1234 反映路灯", "民生服务（限制知悉）", "共 3 条", "HYPERLINK"} {
+	for _, want := range []string{"来电", "反映路灯", "民生服务（限制知悉）", "共 3 条", "HYPERLINK"} {
 		if !strings.Contains(cells, want) {
 			t.Errorf("the sheet lacks %q", want)
 		}
 	}
-	for _, secret := range []string{"张建国", "13800001234", "孩子辍学", "李*", "<f>", ">=HYPERLINK"} {
+	for _, secret := range []string{"张建国", "13800001234", "138*", "孩子辍学", "李*", "<f>", ">=HYPERLINK"} {
 		if strings.Contains(cells, secret) {
 			t.Errorf("the sheet has %q", secret)
 		}

@@ -194,7 +194,7 @@ func TestNobodyExportsMoreThanTheirPageShows(t *testing.T) {
 	b := apptest.New(t)
 	r := play(b, b.MustCreate("duty", "event", "register", values{"title": "张建国的儿子辍学", "type": "01", "village": fixture.Village,
 		"reporter_name": "张建国", "reporter_phone": "13800001234"}), "duty.station")
-	expectSheet(b, r, []string{"张**的儿子辍学", "138****1234"}, []string{"张建国"})
+	expectSheet(b, r, []string{"反映人的儿子辍学"}, []string{"张", "138*"})
 	expectSheetOf(b, "leader", r, []string{"反映人的儿子辍学"}, []string{"张", "138*"})
 	expectSheetOf(b, "station", r, []string{r.Number}, []string{"张", "138*", "儿子"})
 }

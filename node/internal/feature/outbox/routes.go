@@ -191,6 +191,11 @@ func (b *Outbox) file(c integration.Call, _ route.None) (route.File, error) {
 	if err != nil {
 		return route.File{}, err
 	}
+	v := b.app.Views.For(c.Caller)
+	items = slices.DeleteFunc(items, func(it *item) bool { // What mentions the caller waits for a colleague's file.
+		f, err := v.Found(it.matter)
+		return err == nil && f.Sight == domain.SightNone && v.Access(f.Record).Mentioned
+	})
 	var file bytes.Buffer
 	receipts := make([]OutboxReceipt, len(items))
 	for i, it := range items {

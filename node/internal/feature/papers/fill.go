@@ -16,7 +16,9 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/core/catalog"
 	"github.com/fengqiao/fengqiao/node/internal/core/lookup"
 	"github.com/fengqiao/fengqiao/node/internal/core/policy"
+	"github.com/fengqiao/fengqiao/node/internal/core/protection"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
+	"github.com/fengqiao/fengqiao/node/internal/core/released"
 	"github.com/fengqiao/fengqiao/node/internal/lib/errs"
 	"github.com/fengqiao/fengqiao/node/internal/lib/printing"
 	"github.com/fengqiao/fengqiao/node/internal/lib/seal"
@@ -142,6 +144,9 @@ func (v *viewer) form(f lookup.Found, template, document string, draft bool) (pr
 	}
 	p := filler{v: v, f: f, document: document, blank: document != "" && draft}
 	p.readSigned()
+	if t.ForUnit && protection.IsReport(f.Record) {
+		p.readWording()
+	}
 	s := printing.Form{
 		Title:        t.Title.ZH,
 		Organisation: v.view.Policy.Name(f.Record.Custodian),
@@ -169,9 +174,18 @@ type filler struct {
 	f        lookup.Found
 	document string // path of the document printed
 	blank    bool
-	masked   bool          // something is
-	signed   roster.Handed // of a shift
+	masked   bool              // something is
+	signed   roster.Handed     // of a shift
+	worded   map[string]string // what stands in for the words of a report, by path; nil if the paper has them
 	err      error
+}
+
+// readWording has the paper say only what may leave a report. A restricted one has no words, and its readers open it.
+func (p *filler) readWording() {
+	words, err := p.v.app.Records.Protection.Outgoing[released.Message](p.f.Def, p.f.Record)
+	p.keep(err)
+	p.worded = map[string]string{domain.FieldTitle: cmp.Or(words.Title.String(), p.f.Def.Title.ZH), "content": words.Story.String(),
+		protection.FieldPlace: words.Place.String()}
 }
 
 func (p *filler) fill(b *catalog.PaperBlock) []printing.Block {
@@ -425,6 +439,9 @@ func (p *filler) at(path string) string {
 	f, ok := p.f.Def.FieldAt(path)
 	if !ok {
 		return ""
+	}
+	if f.Sealed() && p.worded != nil {
+		return p.worded[path]
 	}
 	if f.Sealed() {
 		return p.sealed(f, path)

@@ -53,6 +53,9 @@ func (b *Registers) uses(c *route.Call, _ route.None) (UseList, error) {
 	if err != nil {
 		return out, errs.ErrNotFound
 	}
+	if _, err := viewer.Read(id); err != nil {
+		return out, err
+	}
 	rows, err := b.usesOf(id)
 	if err != nil {
 		return out, err

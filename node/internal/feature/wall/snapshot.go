@@ -419,11 +419,10 @@ func (v *wallView) wallPlaces(w *api.WallSnapshot) error {
 	return nil
 }
 
-// shownOnWall leaves out what is restricted, taken back, or part of an
-// import that has not come in yet.
+// shownOnWall leaves out what is restricted, taken back, about one of the staff, or part of an import that has not come in yet.
 func (v *viewer) shownOnWall(r *domain.Record) (*domain.Definition, bool, error) {
 	def, _ := v.view.Policy.Definition(r.Definition)
-	if released.Withheld(def, r) || r.Merged() {
+	if released.Withheld(def, r) || r.Merged() || v.app.Records.Protection.IsDiscreet(def, r) {
 		return nil, false, nil
 	}
 	in, err := v.app.Records.InEffect(r)

@@ -19,6 +19,7 @@ func TestOnlyOrdinaryEventsHaveATopic(t *testing.T) {
 	t.Parallel()
 	b := apptest.New(t)
 	fixture.Hire(t, b.Box, fixture.Account("fang", "方国栋", domain.RoleLeader, b.Organisation()))
+	const offTheWall = "no row"
 	topics := map[string]string{}
 	for _, c := range []struct {
 		fields map[string]any
@@ -26,7 +27,7 @@ func TestOnlyOrdinaryEventsHaveATopic(t *testing.T) {
 	}{
 		{map[string]any{"type": "04"}, ""},
 		{map[string]any{"content": "她说在那里被人猥亵"}, ""},
-		{map[string]any{"content": "方国栋收了施工队的好处费"}, ""},
+		{map[string]any{"content": "方国栋收了施工队的好处费"}, offTheWall},
 		{map[string]any{"content": "他患有抑郁症"}, ""},
 		{map[string]any{"urgency": "emergency"}, ""},
 		{map[string]any{"urgency": "emergency", "title": "仓库起火"}, ""},
@@ -47,6 +48,12 @@ func TestOnlyOrdinaryEventsHaveATopic(t *testing.T) {
 		r, err := b.Create(t.Context(), desk, "event", "", matter.Input{Fields: fields})
 		if err != nil {
 			t.Fatal(err)
+		}
+		if c.want == offTheWall {
+			if row := snapshot(b).Live[0]; row.ID == r.ID.String() {
+				t.Errorf("%v: the wall shows %+v to whom it mentions", fields, row)
+			}
+			continue
 		}
 		topics[r.ID.String()] = c.want
 		if row := snapshot(b).Live[0]; row.ID != r.ID.String() || row.Topic != c.want {

@@ -46,7 +46,7 @@ func (v *Viewer) Summary(s Situation) (out api.SituationSummary, err error) {
 		callOuts = append(callOuts, running...)
 	}
 	out.Turnout = api.Turnout(muster.Count(muster.Called(callOuts)))
-	out.Alarms, err = v.app.Records.Count("s", s.tenant, records.KindAlarm, "raised")
+	out.Alarms, err = v.view.RaisedAlarms(s.tenant)
 	out.Lines = v.summaryLines(out)
 	return out, err
 }

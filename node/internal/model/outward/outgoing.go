@@ -40,6 +40,16 @@ func (rd Reader) Outgoing[A released.Audience](def *domain.Definition, r *domain
 	return out, err
 }
 
+// OpenFor is Open for a person's form. It is empty for a text that is kept from them.
+func (rd Reader) OpenFor(v *view.Viewer, t *Text) (string, error) {
+	if t != nil && t.Sealed() {
+		if shown, err := v.OpenOrErased(t.Of, *t.sealed); shown == "" || err != nil {
+			return "", err
+		}
+	}
+	return rd.Open(t)
+}
+
 // answerForOthers returns an answer without names and numbers, since it was written for those who reported and may address them.
 func (rd Reader) answerForOthers(r *domain.Record, answer *Text) (string, error) {
 	p := rd.app.Node.Policy()
@@ -84,13 +94,13 @@ func (rd Reader) Exported(v *view.Viewer, f lookup.Found) (out Outgoing[released
 		}
 	}
 	if !out.Worded {
-		out.Title, err = titleOfCentre(v, f)
+		out.Title, err = rd.titleOfCentre(v, f)
 	}
 	return out, err
 }
 
 // titleOfCentre is empty for a title that a form took from the caller's story or from another matter.
-func titleOfCentre(v *view.Viewer, f lookup.Found) (none released.Text[released.Export], err error) {
+func (rd Reader) titleOfCentre(v *view.Viewer, f lookup.Found) (none released.Text[released.Export], err error) {
 	r := f.Record
 	e, written := records.LastChange(r, domain.FieldTitle)
 	if !written || !protection.ByCentre(r, e) || !v.Access(r).ReadsWords() {
@@ -107,6 +117,9 @@ func titleOfCentre(v *view.Viewer, f lookup.Found) (none released.Text[released.
 		if cut, err := isCutFromStory(v, f, title); cut || err != nil {
 			return none, err
 		}
+	}
+	if title, err = rd.app.Records.Protection.WithoutReporter(r, title); err != nil {
+		return none, err
 	}
 	title, err = view.WithoutPeople(v, title, r)
 	return released.Confirmed[released.Export](title), err

@@ -243,16 +243,33 @@ type searching struct {
 func (s *searching) find(ctx context.Context, q FinderQuery) (FinderHits, error) {
 	q.Words, q.Scopes = s.words, s.scopes()
 	s.asked = q
-	hits, err := s.Box.Finder.Find(ctx, q)
+	hits, err := s.ask(ctx, q)
 	if err == nil && hits.Alike && s.searchesCases() {
 		q.Scopes = s.alikeScopes()
-		hits, err = s.Box.Finder.Find(ctx, q)
+		hits, err = s.ask(ctx, q)
 	}
-	if err != nil {
-		return hits, s.failed(ctx, err)
+	return hits, err
+}
+
+// ask repeats a query without the hits that are not for the caller. The index also knows words that they may not read. A hit on those
+// would keep it from looking for what is alike, or push other hits out, and so tell them that somebody used these words.
+func (s *searching) ask(ctx context.Context, q FinderQuery) (FinderHits, error) {
+	const rounds = 3
+	for round := 1; ; round++ {
+		hits, err := s.Box.Finder.Find(ctx, q)
+		if err != nil {
+			return hits, s.failed(ctx, err)
+		}
+		s.alike, s.others = hits.Alike, hits.Others
+		if len(s.words) == 0 || round == rounds {
+			return hits, nil
+		}
+		others, err := s.notForCaller(hits.IDs)
+		if len(others) == 0 || err != nil {
+			return hits, err
+		}
+		q.Except = slices.Concat(q.Except, others)
 	}
-	s.alike, s.others = hits.Alike, hits.Others
-	return hits, nil
 }
 
 // match is a hit whose record was read, with what of it the caller may see.

@@ -30,7 +30,7 @@ func (s *searching) judged(ids []string) iter.Seq2[match, error] {
 
 func (s *searching) judge(id string) (m match, ok bool, err error) {
 	f, ok, err := s.visibleHit(id)
-	if err != nil || !ok {
+	if err != nil || !ok || s.alike && !s.readsAll(f) {
 		return m, false, err
 	}
 	if twice, err := s.repeatsOwnCase(f); twice || err != nil {
@@ -41,6 +41,29 @@ func (s *searching) judge(id string) (m match, ok bool, err error) {
 	}
 	s.noteOthers(m)
 	return m, true, nil
+}
+
+// readsAll reports whether nothing of a report is kept from the caller. If something is, only the words that they read find it.
+// How much it resembles a query would tell what else it says.
+func (s *searching) readsAll(f lookup.Found) bool { return s.Access(f.Record).Reporter }
+
+// notForCaller returns the hits that are alike and not for the caller, or else all full hits if none of them is.
+func (s *searching) notForCaller(ids []string) (others []string, err error) {
+	for _, id := range ids {
+		f, ok, err := s.visibleHit(id)
+		if ok && !s.readsAll(f) {
+			var m match
+			m, err = s.matchOf(f)
+			ok = !s.alike && s.matches(m)
+		}
+		switch {
+		case err != nil || ok && !s.alike:
+			return nil, err
+		case !ok:
+			others = append(others, id)
+		}
+	}
+	return others, nil
 }
 
 // matchOf reads what the caller may search in a record.

@@ -25,11 +25,11 @@ func (s *searching) near(ctx context.Context, listed []string, takes func(lookup
 	defer func() { s.alike = false }()
 	q := s.asked
 	q.Near, q.Scopes, q.Except, q.Limit = true, s.alikeScopes(), slices.Concat(q.Except, listed), judged
-	hits, err := s.Box.Finder.Find(ctx, q)
+	hits, err := s.ask(ctx, q)
 	if err != nil {
-		return nil, s.failed(ctx, err)
+		return nil, err
 	}
-	s.alike, s.others, s.listed = true, hits.Others, listed
+	s.alike, s.listed = true, listed
 	var found []match
 	for m, err := range s.judged(hits.IDs) {
 		ok := takes == nil

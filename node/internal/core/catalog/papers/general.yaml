@@ -25,6 +25,7 @@
 - id: dispatch_order
   title: {zh: 交办单, en: Dispatch order}
   letter: true
+  for_unit: true
   blocks:
     - plain: "{$holder}："
     - text: 现将“{title}”（{$number}）交由你单位办理。该事项属{type}，紧急程度为{urgency}，发生于{village}{place}。请按时限签收、办理并反馈结果；不属于你单位职责的，请在一个工作日内说明理由退回。
@@ -47,6 +48,7 @@
 - id: supervision_notice
   title: {zh: 督办通知书, en: Supervision notice}
   letter: true
+  for_unit: true
   blocks:
     - plain: "{$holder}："
     - text: 你单位承办的“{title}”（{$number}）现处于“{$state}”，办理时限情况如下。请立即采取措施，并在收到本通知后书面反馈办理进展和未按期办结的原因。
