@@ -7,6 +7,7 @@ package apptest
 import (
 	"context"
 	"errors"
+	"log/slog"
 	"runtime/debug"
 	"slices"
 	"strings"
@@ -59,6 +60,7 @@ type Box struct {
 	Dir  string
 	Time *Clock
 
+	log     *slog.Logger
 	running context.Context // ends at Stop, and with it the connections that jobs have opened
 	stop    context.CancelFunc
 }
@@ -111,7 +113,13 @@ func Found(t testing.TB, dir string, now time.Time, spec fixture.Spec) *Box {
 // Open opens a box that was set up before.
 func Open(t testing.TB, dir string, now time.Time, people fixture.People) *Box {
 	t.Helper()
-	b := &Box{Dir: dir, Time: &Clock{}}
+	return OpenWithLog(t, dir, now, people, nil)
+}
+
+// OpenWithLog is Open for a test that reads what the box logs.
+func OpenWithLog(t testing.TB, dir string, now time.Time, people fixture.People, log *slog.Logger) *Box {
+	t.Helper()
+	b := &Box{Dir: dir, Time: &Clock{}, log: log}
 	b.Time.millis.Store(now.UnixMilli())
 	b.Staff = fixture.Staff{T: t, People: people, Time: b.Time}
 	t.Cleanup(b.Stop)
@@ -129,7 +137,7 @@ func (b *Box) Start() {
 // Reopen is Start before any job has run.
 func (b *Box) Reopen() {
 	b.T.Helper()
-	box, err := service.Open(service.Options{Dir: b.Dir, Clock: b.Time, Marks: &fixture.SmallDisk,
+	box, err := service.Open(service.Options{Dir: b.Dir, Clock: b.Time, Log: b.log, Marks: &fixture.SmallDisk,
 		ManualJobs: true, Fatal: func(err error) { b.T.Error(err) }})
 	if err != nil {
 		b.T.Fatal(err)

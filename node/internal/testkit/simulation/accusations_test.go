@@ -8,8 +8,9 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/core/view"
 )
 
-// accusedConverter makes an accusation of a report with a duplicate. It accuses the only person who has worked on the report.
-const accusedConverter = `citizen report m1; citizen report m2; a.leader merge_into m2; a.leader to_petition m1
+// accusedConverter makes an accusation of a report with a duplicate. It accuses the only person who has worked on the report,
+// a leader who directs the centre.
+const accusedConverter = `staff direct a.leader; citizen report m1; citizen report m2; a.leader merge_into m2; a.leader to_petition m1
 	a.petition register m1.petition class=accusation accused=a.leader`
 
 const forwarded = "a.petition forward m1.petition forwarded_to=above; time pass 1h"

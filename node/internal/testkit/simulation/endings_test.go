@@ -25,7 +25,7 @@ func TestSplitTicketWaitsForEveryPart(t *testing.T) {
 		if w.playAll(t, "hotline ticket m1; a.duty accept m1; a.duty split m1; a.duty resolve m1; time pass 1h"); answered() {
 			t.Error("the ticket is answered while a part is open")
 		}
-		if w.playAll(t, "a.duty resolve m1.event; time pass 1h"); !answered() {
+		if w.playAll(t, "a.duty resolve m1.event; a.duty verify m1.event; time pass 1h"); !answered() {
 			t.Error("the ticket gets no answer")
 		}
 	})

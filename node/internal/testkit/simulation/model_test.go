@@ -19,15 +19,17 @@ import (
 // model is what the simulation knows. It takes plain facts from the stored records, such as a state or who is named.
 // It never asks the product who may read.
 type model struct {
-	matters []*matter
-	markers []*marker // those that were acknowledged
-	drawn   int
+	matters     []*matter
+	markers     []*marker // those that were acknowledged
+	drawn       int
+	secretaryID string // the id of the first village cadre at A
 }
 
 type matter struct {
 	shelved bool // It has ended, and is judged only once a month until somebody touches it.
 	// receiptDismissed is set once somebody has decided against a receipt that was handed out during a cut.
 	receiptDismissed bool
+	lifted           bool // The desk has said that it is not about those whom it mentions.
 
 	w            *world
 	name, id     string
@@ -48,6 +50,7 @@ type matter struct {
 type marker struct {
 	word, path, verb string
 	identity         bool
+	mentions         bool    // it came with a report that speaks of its village's secretary
 	restricted       bool    // its matter was, when it was typed
 	added            bool    // by the holder of a receipt, to a matter that was not open
 	author           *person // nil for an outsider
@@ -200,10 +203,14 @@ func (w *world) remember(f *form) {
 		})
 		k.replaced = k.replaced || k.m == f.m && (f.fields[k.path] != nil || dismissed || oneOf(f.verb, "undo", "decide", "void"))
 	}
+	if f.verb == "lift_mention" {
+		f.m.lifted = true
+	}
 	if f.verb == "undo" {
 		clear(f.m.papers)
 	}
 	for _, k := range f.markers {
+		k.mentions = f.choices["mention"] != ""
 		k.m, w.markers = f.m, append(w.markers, k)
 	}
 	if f.by == nil {
@@ -333,11 +340,13 @@ func (w *world) accusedIn(r *domain.Record) []string {
 
 // protection is the model's view of who may read a complaint. Where it is in doubt, it lets people read.
 type protection struct {
-	waitsAt                                []string // offices that still have to work on another part of an accusation
-	helpers                                []string // units whose help such a part waits for
-	restricted, accusation, late, released bool
-	accused, named, team                   []string
-	unanswered                             []*matter // duplicates that their custodian must read, to answer their reporters
+	waitsAt                      []string // offices that still have to work on another part of an accusation
+	helpers                      []string // units whose help such a part waits for
+	restricted, accusation, late bool
+	released                     bool // Some unit or leader may know the reporter, by the desk's release or as a party or petitioner.
+	urgent, lifted               bool
+	accused, named, team         []string
+	unanswered                   []*matter // duplicates that their custodian must read, to answer their reporters
 }
 
 // awaitsAnswer reports whether an outsider follows a duplicate whose lead has ended, and has had no answer of their own since.
@@ -399,7 +408,9 @@ func (m *matter) protection() (p protection) {
 			if part.kind.ID == records.KindLegalAid && oneOf(r.State, "passed", "granted") {
 				p.team = append(p.team, m.w.box("C").code) // It was sent to the county.
 			}
-			p.released = p.released || part.kind.Family == domain.FamilyMediation && r.Number != "" || // An accepted case knows its parties.
+			p.urgent = p.urgent || records.IsEmergency(r) || slices.ContainsFunc(m.w.cries.sent, func(cry *form) bool { return cry.m == part })
+			p.lifted = p.lifted || part.lifted
+			p.released = p.released || oneOf(part.kind.ID, records.KindMediation, records.KindPetition, records.KindLegalAid) ||
 				slices.ContainsFunc(r.Appended, func(e domain.Entry) bool { return marks.Of(e) == marks.Released })
 		}
 	}
@@ -438,8 +449,15 @@ func (p protection) excludes(who *person, k *marker) string {
 		return "somebody who is not named"
 	case p.restricted && !slices.ContainsFunc(p.team, who.worksAt) && !slices.Contains(p.team, who.id) && !slices.Contains(p.named, who.id):
 		return "somebody outside the team"
-	case k.identity && k.author == nil && k.m.kind.ID == records.KindEvent && who.inUnit() && !p.released:
+	case k.mentions && !p.lifted && !p.urgent && !p.accusation && who.id == k.m.w.secretaryID &&
+		strings.HasPrefix(k.m.record().Text(domain.FieldVillage), who.box.code):
+		return "somebody who is mentioned"
+	case !strings.HasPrefix(k.path, "reporter_") || k.m.kind.ID != records.KindEvent || p.released:
+	case k.path == "reporter_phone" && (p.urgent || who.onShift()):
+	case who.inUnit():
 		return "a unit without release"
+	case who.role == domain.RoleLeader && !who.directs && !p.restricted: // A leader stands in where the desk does not read.
+		return "a leader"
 	}
 	return ""
 }

@@ -209,6 +209,9 @@ func (f *form) take(a action) bool {
 	}
 	if w := f.page.Wording; w != nil && slices.Contains(w.Steps, a.Step) && (a.Step == "reword" || f.rarely("unworded") == "") {
 		body["wording"] = f.text("wording")
+		if w.Contact && len(w.NoContact) == 0 && a.Step == "dispatch" && f.choose("contact", "", "", "yes") != "" {
+			body["contact"] = true
+		}
 	}
 	if f.page.OnRestricting != nil && f.rarely("keep") != "" {
 		body["keep_dispatch"] = true
@@ -218,7 +221,11 @@ func (f *form) take(a action) bool {
 			body["answer"] = f.text("answer")
 		}
 	}
-	return f.send(f.m.step(a.Step), f.m.path("/steps/", a.Step), body, nil)
+	taken := f.send(f.m.step(a.Step), f.m.path("/steps/", a.Step), body, nil)
+	for event, happened := range map[string]bool{a.Step: true, "wording": body["wording"] != nil, "contact": body["contact"] != nil} {
+		f.w.reached[event] = f.w.reached[event] || taken && happened
+	}
+	return taken
 }
 
 // create enters a matter with its required fields, its story and its people.

@@ -44,7 +44,7 @@ func (w *world) openPortal() {
 		w.check(err)
 		return l
 	}
-	o := window.Options{Dir: w.t.TempDir(), Log: slog.New(slog.DiscardHandler), People: listen(), Boxes: listen()}
+	o := window.Options{Dir: w.t.TempDir(), Log: slog.New(w.logs.handler()), People: listen(), Boxes: listen()}
 	p := &portal{dir: o.Dir, stick: w.t.TempDir(), pages: "http://" + o.People.Addr().String(), boxes: o.Boxes.Addr().String()}
 	gateway := httptest.NewServer(http.HandlerFunc(func(_ http.ResponseWriter, r *http.Request) {
 		text, err := io.ReadAll(r.Body)
@@ -132,7 +132,11 @@ func (w *world) submit(path, html string, fields map[string]string) (string, boo
 // reporter returns the words of somebody from outside, who also names themselves inside the text.
 func (f *form) reporter() (name, phone, text string) {
 	name, phone = f.mark("reporter_name", domain.MaskName), f.mark("reporter_phone", domain.MaskPhone)
-	return name, phone, f.mayCry(f.text("content") + "，我是" + name + "，电话" + phone)
+	text = f.text("content") + "，我是" + name + "，电话" + phone
+	if f.rarely("mention") != "" {
+		text = "村支书也知道。" + text
+	}
+	return name, phone, f.mayCry(text)
 }
 
 // report has a citizen send the portal's form.

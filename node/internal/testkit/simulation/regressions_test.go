@@ -89,7 +89,7 @@ var regressions = map[string]string{
 		c.officer recall m1.mediation to=A; tree merge B; line heal all`,
 	"a helper reads the call of a part that becomes an accusation": `a.grid event.report m1; a.duty assist m1
 		a.duty split m1 to=A.grid; a.grid amend m1.event restricted=informer`,
-	"a cry on a converted report stays with the desk": `citizen report m1 town=B; b.leader to_petition m1
+	"a cry on a converted report stays with the desk": `citizen report m1 town=B; b.duty to_petition m1
 		b.petition amend m1.petition restricted=any; citizen follow m1 cry=yes; b.petition offer m1.petition to=C
 		c.petition take_over m1.petition; b.duty amend m1 restricted=informer`,
 	"a late correction is dismissed": `a.grid event.report m1; line cut A; a.duty accept m1; a.duty file_only m1; a.duty correct m1
@@ -122,7 +122,7 @@ var regressions = map[string]string{
 		b.cadre assist_done m1.incident; office finish m1.incident; b.duty report m1.incident; b.duty note m1.incident`,
 	"an accusation is closed without the helper that it shut out": `a.cadre event.register m1; a.duty resolve m1; a.leader assist m1
 		a.duty amend m1 accused=a.mayor restricted=informer; a.duty verify m1; a.duty close m1; a.duty note m1`,
-	"the county's desk works on legal aid when its justice officer is accused": `c.petition event.report m1; c.leader to_legal_aid m1
+	"the county's desk works on legal aid when its justice officer is accused": `c.leader event.report m1; c.leader to_legal_aid m1
 		c.officer amend m1 accused=c.justice restricted=informer; office finish m1.legal_aid`,
 	"a unit protects the informer of an overdue matter": `hotline ticket m1 twice=yes; a.duty take_over m1.twin; time pass 192h
 		a.mayor dispatch m1.twin to=A.station; a.station amend m1.twin restricted=informer`,
@@ -140,7 +140,7 @@ var regressions = map[string]string{
 		a.duty amend m1 urgency=emergency; line heal all`,
 	"an emergency that loses against a returned offer rings": `a.duty event.register m1; a.leader offer m1 to=C; line cut A
 		c.officer return_offer m1; a.duty amend m1 urgency=emergency; line heal all`,
-	"an offered part of an accusation can end": `hotline ticket m1; a.mayor to_legal_aid m1; a.mayor offer m1
+	"an offered part of an accusation can end": `hotline ticket m1; a.duty to_legal_aid m1; a.mayor offer m1
 		a.duty offer m1.legal_aid to=C; c.officer recall m1 to=B; b.duty split m1; b.mediator resolve m1.event
 		b.duty amend m1.event restricted=informer; office finish m1.legal_aid`,
 	"a moved receipt refers to the office of a restricted case": `citizen report m2; a.duty to_mediation m2
@@ -239,7 +239,7 @@ var regressions = map[string]string{
 	"a converted emergency stays in sight": `a.duty event.register m1 urgency=emergency; a.duty to_mediation m1
 		a.duty event.register m2; a.duty to_mediation m2; a.duty amend m2 urgency=emergency`,
 	"a conversion beside a unit's work can be taken back": `citizen report m1; a.duty accept m1; a.duty dispatch m1 to=A.station
-		a.duty to_mediation m1; a.duty release_to_successor m1; a.duty come_back m1; a.duty to_petition m1
+		a.duty to_mediation m1; a.duty come_back m1; a.duty to_petition m1
 		a.petition register m1.petition class=accusation accused=a.mayor; time pass 1h`,
 	"a part is protected with its call": `citizen report m1; a.duty split m1 to=A.station; a.duty amend m1.event restricted=minor
 		office finish m1; office finish m1.event; time pass 1h`,
@@ -315,9 +315,9 @@ var regressions = map[string]string{
 		weather warn province; a.cadre assist_done county.incident; weather cancel province`,
 	"a unit that leaves a response blocks nobody": `citizen report m1 cry=yes; a.duty respond m1
 		a.cadre assist_done m1.incident; a.cadre note m1.incident; a.cadre arrive m1.incident`,
-	"a recalled receipt keeps the answers of its errand": `citizen report m1; a.leader to_errand m1; a.duty lack m1.errand
+	"a recalled receipt keeps the answers of its errand": `citizen report m1; a.duty to_errand m1; a.duty lack m1.errand
 		c.officer recall m1; time pass 1h`,
-	"a recalled receipt keeps the answers of an errand alongside": `citizen report m1 cry=yes; a.leader to_errand m1
+	"a recalled receipt keeps the answers of an errand alongside": `citizen report m1 cry=yes; a.duty to_errand m1
 		a.duty lack m1.errand; c.officer recall m1; time pass 1h`,
 	"a recalled receipt keeps the answers of its part": `citizen report m1; a.duty split m1; a.duty reply m1.event
 		c.officer recall m1; time pass 1h`,

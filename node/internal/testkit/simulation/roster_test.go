@@ -30,3 +30,19 @@ func TestTheRosterWorksTheDesk(t *testing.T) {
 		expectNoFailure(t, text, allRoutes)
 	}
 }
+
+func TestReportersInHistories(t *testing.T) {
+	t.Parallel()
+	for want, history := range map[string]string{
+		"contact":          "a.duty event.register m1; a.duty dispatch m1 to=A.station contact=yes; a.duty dispatch m1 to=A.village",
+		"release_reporter": "hotline ticket m1; a.duty accept m1; a.duty dispatch m1 to=A.station; a.duty release_reporter m1",
+		"wording":          "citizen report m1 mention=yes; a.duty accept m1; a.duty dispatch m1 to=A.village; a.cadre sign m1",
+		"lift_mention":     "staff roster a.cadre; citizen report m1 mention=yes; a.duty lift_mention m1; a.cadre accept m1",
+		"ringing back":     "staff roster a.station; a.duty event.register m1",
+	} {
+		o := replay(t, parse(t, history), everydayRoutes)
+		if len(o.failures) > 0 || len(o.skipped) > 0 || !o.reached[want] {
+			t.Errorf("%s\nfailures: %v\nimpossible: %v\n%s reached: %t", history, o.failures, o.skipped, want, o.reached[want])
+		}
+	}
+}

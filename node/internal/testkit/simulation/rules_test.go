@@ -96,6 +96,7 @@ func (w *world) judgeHistory(routes routeSet) {
 	}
 	w.sweep(routes, func(s sighting) {
 		found[s.marker] = true
+		w.reached["ringing back"] = w.reached["ringing back"] || s.route == "reveal" && s.by.onShift() && s.by.inUnit() && s.author != s.by
 		// The desk writes a call-out for those whom it calls.
 		if s.route != "listOwnCallouts" || s.by != s.by.box.person("grid") || slices.Contains(protections[s.m].accused, s.by.id) {
 			w.wordsKeepTheirReaders(s, protections[s.m])

@@ -16,7 +16,6 @@ import (
 	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/core/intake"
-	"github.com/fengqiao/fengqiao/node/internal/core/lookup"
 	"github.com/fengqiao/fengqiao/node/internal/core/marks"
 	pipeline "github.com/fengqiao/fengqiao/node/internal/core/matter"
 	"github.com/fengqiao/fengqiao/node/internal/core/policy"
@@ -114,8 +113,10 @@ func TestEveryTextOfTheCatalogueIsScreened(t *testing.T) {
 				}
 				submit(probeAccusation)
 				keepers := filter(written, func(d *pipeline.Draft) bool { return strings.Contains(fmt.Sprint(d.Values.Text), probeAccusation) })
-				if len(keepers) == 0 || slices.ContainsFunc(keepers, func(d *pipeline.Draft) bool { return !d.Held }) {
-					t.Errorf("%s.%s %s: an accusation is lost, or not held", kind.ID, step.ID, path)
+				if len(keepers) != 1 || keepers[0] != written[0] {
+					t.Errorf("%s.%s %s: an accusation does not stay whole where it was written", kind.ID, step.ID, path)
+				} else if step.Effect == domain.Create && oneOf(kind.ID, records.KindEvent, records.KindPetition) && !keepers[0].Held {
+					t.Errorf("%s.%s %s: an accusation is not held", kind.ID, step.ID, path)
 				}
 			}
 		}
@@ -140,7 +141,9 @@ func (q *probe) insert(p *person, path string, body []byte) (_ []byte, judge fun
 	for _, at := range typedText.FindAllSubmatchIndex(body, -1) {
 		for _, words := range []string{probeCry, probeAccusation} {
 			key := strings.Join([]string{randomPart.ReplaceAllString(path, "/{id}"), named.Kind, named.Step, string(body[at[2]:at[3]]), words}, " ")
-			if q.done[key] || named.Step == "import" || words == probeCry && oneOf(p.role, domain.RoleDutyOfficer, domain.RoleCountyOfficer) {
+			isForAll := string(body[at[2]:at[3]]) == "wording" && words == probeAccusation // Even the mentioned read it.
+			if q.done[key] || isForAll || named.Step == "import" ||
+				words == probeCry && oneOf(p.role, domain.RoleDutyOfficer, domain.RoleCountyOfficer) {
 				continue
 			}
 			q.words++
@@ -196,14 +199,17 @@ func (q *probe) judge(p *person, key, added string, rang int) {
 			b.w.t.Errorf("%s: a cry does not ring, after:\n%s", key, b.w.history)
 		}
 	default:
+		mayor := b.person("mayor")
+		if mayor == nil || mayor == p {
+			return
+		}
+		addresses := []string{"/inbox", "/callouts", "/duty/timeline"}
 		for _, r := range keepers {
-			kind, _ := rules.Definition(r.Definition)
-			for _, leader := range filter(b.w.staff(b), func(o *person) bool { return o.role == domain.RoleLeader && o != p }) {
-				id, err := envelope.ParseRecordID(leader.id)
-				b.w.check(err)
-				if lookup.See(rules, domain.Subject{User: id, Grants: rules.Accounts[id].Grants}, kind, r).Sight >= domain.SightText {
-					b.w.t.Errorf("%s: %s reads an accusation against them in the %s %s, after:\n%s", key, leader.name, kind.ID, r.Number, b.w.history)
-				}
+			addresses = append(addresses, "/records/"+r.ID.String(), "/records/"+r.ID.String()+"/conversation")
+		}
+		for _, address := range addresses {
+			if strings.Contains(mayor.call("GET", address, nil, nil).Body.String(), added) {
+				b.w.t.Errorf("%s: the mayor reads an accusation against them at %s, after:\n%s", key, address, b.w.history)
 			}
 		}
 	}
@@ -213,11 +219,12 @@ func (q *probe) judge(p *person, key, added string, rang int) {
 var unprobed = map[string]string{
 	"acceptMediation draftMediationAgreement closeMediation decideMediationCorrection endMediation recordMediationPayment " +
 		"recordMediationSession": "Forms of several steps; TestCryInAMediation has one.",
+	"addCall":     "Its fields are those of a new event of the catalogue.",
 	"reportVisit": "TestCryInAPatrol has it.",
 	"requestFile decideFileRequest handOff enterHandoffReceipt reviewDataRequest decideRetention enterInAssessment stepRewards " +
 		"announceRecord releaseDigest callOut confirmWaitingDossier": "The text is a field or the note of a step of the catalogue.",
 	"previewHouseholds proposeForDraft findSimilar searchFor showScanPage screenTexts countLists listMatters listMatterRows exportList " +
-		"saveView askForFullExport openPicture getEncryptedHandoffPackage": "It stores no text on a record.",
+		"proposeWording saveView askForFullExport openPicture getEncryptedHandoffPackage": "It stores no text on a record.",
 }
 
 // TestScreeningInHistories plays random histories in which staff add a cry or an accusation to each text that they come upon.

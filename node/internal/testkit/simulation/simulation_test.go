@@ -119,7 +119,8 @@ func (s *summary) reportCoverage(t *testing.T) {
 	report("steps of notices and registers", others)
 	report("reading routes", routes)
 	report("rare events", []string{"erasure", "text message", "correct_digest", "withhold_digest", "release_digest", "withdraw_entry",
-		"visit", "sign by link", "feedback by link", "resolve by link", "return by link", "late answer by link"})
+		"visit", "sign by link", "feedback by link", "resolve by link", "return by link", "late answer by link",
+		"wording", "contact", "release_reporter", "lift_mention", "ringing back"})
 }
 
 // reportFailures shrinks each failure. One leak shows on many routes, so the last result for the same seed is tried first.

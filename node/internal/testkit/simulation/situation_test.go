@@ -69,6 +69,10 @@ func (w *world) deskAgrees(p *person, wall api.SituationSummary) {
 		w.fail("16 the sheet and the desk differ", "%s: %v", p.name, s.Lines)
 	}
 	s.Lines = slices.DeleteFunc(s.Lines, func(line string) bool { return line == fmt.Sprintf("另有限制知悉的 %d 件", s.Restricted) })
+	if s.Alarms > wall.Alarms && slices.ContainsFunc(w.markers, func(k *marker) bool { return k.mentions }) {
+		isCount := func(line string) bool { return strings.HasPrefix(line, "告警 ") } // The wall has no alarm about such a report.
+		s.Alarms, s.Lines, wall.Lines = wall.Alarms, slices.DeleteFunc(s.Lines, isCount), slices.DeleteFunc(slices.Clone(wall.Lines), isCount)
+	}
 	if s.Restricted = 0; !reflect.DeepEqual(s, wall) {
 		w.fail("16 the wall and the desk differ", "%s: %v and %v", p.name, wall.Lines, s.Lines)
 	}

@@ -7,6 +7,8 @@ import (
 	"time"
 
 	"github.com/fengqiao/fengqiao/node/domain"
+	"github.com/fengqiao/fengqiao/node/internal/core/facts"
+	"github.com/fengqiao/fengqiao/node/internal/core/policy"
 	"github.com/fengqiao/fengqiao/node/internal/feature/succession"
 	"github.com/fengqiao/fengqiao/node/internal/testkit/fixture"
 )
@@ -16,6 +18,7 @@ import (
 //	staff leave a.mediator by=leader   A newcomer gets the post and its name. The work is handed over by self, leader or nobody.
 //	staff away a.mediator days=3       The stand-in is a.mediator2, who is hired if need be. It is entered by self or leader.
 //	staff back a.mediator              The absence ends early.
+//	staff direct a.leader              They become the centre's director.
 
 // addStaffChanges adds them for the people whom a matter names, and for those of its unit.
 func (w *world) addStaffChanges(l *lottery, m *matter) {
@@ -42,11 +45,19 @@ func (p *person) hireLike(name string) *person {
 	return hired
 }
 
+func (p *person) direct() {
+	b := p.box
+	b.w.check(facts.New(b.Ledger, policy.DirectorSet, nil).Put(b.w.t.Context(), b.code, policy.DirectorKey, p.id))
+	p.directs = true
+}
+
 func (f *form) changeStaff() bool {
 	w, p := f.w, f.w.person(f.matter)
 	switch {
 	case p == nil:
 		return false
+	case f.verb == "direct":
+		p.direct()
 	case f.verb == "roster":
 		p.putOnRoster()
 	case f.verb == "back":

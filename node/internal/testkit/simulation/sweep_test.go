@@ -120,6 +120,8 @@ func (m *matter) filesOnCards() (hashes []string) {
 // tags matches markup, and the footer that says who printed a paper.
 var tags = regexp.MustCompile(`(?s)<style.*?</style>|<footer.*?</footer>|<[^>]*>`)
 
+var rowEnd = strings.NewReplacer("</row>", "\n", "</c>", " ", "</w:p>", "\n")
+
 // unpack returns the text of an answer, also of a workbook, a Word file or another archive.
 func (w *world) unpack(body []byte) (text string) {
 	if !bytes.HasPrefix(body, []byte("PK\x03\x04")) {
@@ -132,7 +134,7 @@ func (w *world) unpack(body []byte) (text string) {
 		w.check(err)
 		content, err := io.ReadAll(part)
 		w.check(errors.Join(err, part.Close()))
-		text += file.Name + tags.ReplaceAllString(w.unpack(content), "")
+		text += file.Name + tags.ReplaceAllString(rowEnd.Replace(w.unpack(content)), "")
 	}
 	return text
 }

@@ -13,6 +13,7 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+	"sync"
 	"testing"
 	"time"
 
@@ -56,10 +57,16 @@ var posts = []struct{ name, role, unit, at string }{
 	{"station", domain.RoleStationOfficer, "-S01", "AB"}, {"mediator", domain.RoleMediator, "-C01", "AB"},
 }
 
+// titles are the posts by which people speak of staff.
+var titles = map[string]string{"cadre": "村党支部书记", "mayor": "镇长"}
+
 // world is the county in which one history takes place.
 type world struct {
 	cries cries
 	probe *probe // Only TestScreeningInHistories has one.
+
+	logs     logBook
+	overhear func(p *person, method, path string, body []byte, r response) // Only an office listens.
 
 	t        *testing.T
 	log      *fixture.Log
@@ -93,6 +100,7 @@ type person struct {
 	name, id, role, org string
 	formerly            []string  // units that were merged into org
 	shiftEnds           time.Time // of one who was put on the roster
+	directs             bool      // the centre
 	box                 *box
 	header              http.Header
 }
@@ -108,7 +116,7 @@ func newWorld(t *testing.T, level uint16) *world {
 	w := &world{t: t, log: founded[level].Clone(t), level: level, symbols: map[string]string{}, pages: map[string]*page{}}
 	w.reached = map[string]bool{}
 	for _, tenant := range tenants {
-		b := w.connect(apptest.Open(t, filepath.Join(dir, tenant.name), start, nil), tenant.name)
+		b := w.connect(apptest.OpenWithLog(t, filepath.Join(dir, tenant.name), start, nil, slog.New(w.logs.handler())), tenant.name)
 		b.serve()
 		w.symbols[b.code] = b.name
 		for _, u := range units {
@@ -123,6 +131,7 @@ func newWorld(t *testing.T, level uint16) *world {
 			b.signIn(role)
 		}
 	}
+	w.secretaryID = w.person("a.cadre").id
 	readCatalogue.Do(func() { w.person("a.duty").must("GET", "/catalogue", nil, &catalogue) })
 	return w
 }
@@ -141,7 +150,7 @@ func foundCounty(t *testing.T, dir string, level uint16) {
 		for i, post := range posts {
 			if strings.Contains(post.at, tenant.name) {
 				account := fixture.Account(post.name, tenant.name+post.name, post.role, tenant.code+post.unit)
-				account.Phone = fmt.Sprintf("13900000%d%02d", len(w.boxes), i)
+				account.Phone, account.Post = fmt.Sprintf("13900000%d%02d", len(w.boxes), i), titles[post.name]
 				w.check(b.System.People.SetPassword(t.Context(), fixture.Hire(t, b.Box, account).User, fixture.Password, false))
 			}
 		}
@@ -187,10 +196,40 @@ func (b *box) serve() {
 	b.w.check(err)
 	b.w.t.Cleanup(func() { b.w.check(index.Close()) })
 	indexing.Connect(b.Inside(), index)
-	log := slog.New(slog.NewTextHandler(b.w.t.Output(), &slog.HandlerOptions{Level: slog.LevelError}))
+	b.index = index
+	b.route()
+}
+
+// route builds the handler for the routes that the box has now.
+func (b *box) route() {
+	failures := slog.NewTextHandler(b.w.t.Output(), &slog.HandlerOptions{Level: slog.LevelError})
+	log := slog.New(slog.NewMultiHandler(failures, b.w.logs.handler()))
 	server, err := httpapi.New(httpapi.Options{Box: b.Inside(), Log: log, County: steadyCounty{raiser: b.raiser}})
 	b.w.check(err)
-	b.index, b.handler = index, server.Handler()
+	b.handler = server.Handler()
+}
+
+// logBook keeps what the boxes and the portal log.
+type logBook struct {
+	level slog.LevelVar
+	mu    sync.Mutex
+	lines strings.Builder
+}
+
+func (l *logBook) handler() slog.Handler {
+	return slog.NewTextHandler(l, &slog.HandlerOptions{Level: &l.level})
+}
+
+func (l *logBook) Write(line []byte) (int, error) {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	return l.lines.Write(line)
+}
+
+func (l *logBook) String() string {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	return l.lines.String()
 }
 
 // steadyCounty answers for a cluster that has never been recovered.
@@ -343,6 +382,9 @@ func (p *person) call(method, path string, in, out any) response {
 	}
 	if r.ok() {
 		judgeProbe()
+	}
+	if w.overhear != nil {
+		w.overhear(p, method, path, body, r)
 	}
 	if r.Code == http.StatusInternalServerError {
 		w.fail("0 internal error in "+method+" "+randomPart.ReplaceAllString(path, ""), "for %s", p.name)
