@@ -55,10 +55,10 @@ func audited(b *apptest.Box, who string, r *domain.Record) []audit.Entry {
 func TestOnlyWhoHoldsAMatterReadsItInFull(t *testing.T) {
 	t.Parallel()
 	b := apptest.New(t)
-	r := dispatch(b, register(b, nil))
+	r := b.Take("duty", register(b, nil), "dispatch", matter.Input{Inputs: map[string]any{"to": fixture.Station}, Contact: true})
 	r = b.Take("duty", r, "copy", matter.Input{Inputs: map[string]any{"targets": []string{fixture.Village}}})
-	for who, want := range map[string]string{"duty": callerPhone, "leader": callerPhone, "station": callerPhone, "cadre": ""} {
-		if got := open(b, who, r).Fields["reporter_phone"]; got.Full != want || !got.Masked || got.V == callerPhone {
+	for who, want := range map[string]string{"duty": callerPhone, "station": callerPhone, "leader": "", "cadre": ""} {
+		if got := open(b, who, r).Fields["reporter_phone"]; got.Full != want || got.Hidden != (want == "") || got.V == callerPhone {
 			t.Errorf("%s reads %+v, want the full value %q beside the mask", who, got, want)
 		}
 	}
@@ -189,8 +189,11 @@ func TestHistorySaysWhatEachStepSet(t *testing.T) {
 	if got := told("duty"); !slices.Equal(got, want) {
 		t.Errorf("the desk reads %q", got)
 	}
-	if want[3] = "钱**"; !slices.Equal(told("cadre"), want) {
-		t.Errorf("the village, which was only told, reads %q", told("cadre"))
+	if want[3] = ""; !slices.Equal(told("leader"), want) {
+		t.Errorf("the leader reads %q", told("leader"))
+	}
+	if got := strings.Join(told("cadre"), " "); strings.ContainsAny(got, "吵稿钱") || !strings.HasSuffix(got, "5 undone dispatch") {
+		t.Errorf("the village, which was only told, reads %q", got)
 	}
 }
 

@@ -154,10 +154,11 @@ func TestTheAccusedWithdrawsNothing(t *testing.T) {
 	fixture.Must(t, err)
 	accusation := newest(b, r)
 	for _, entry := range []string{photo, accusation} {
-		if err := withdraw(b, "leader", r, entry); !errors.Is(err, errs.ErrForbidden) {
+		if err := withdraw(b, "leader", r, entry); !errors.Is(err, errs.ErrNotFound) {
 			t.Errorf("the leader withdraws: %v", err)
 		}
 	}
+	b.Take("duty", b.MustRecord(r.ID), "lift_mention", matter.Input{}) // Now they see the matter, and the words still accuse them.
 	if entriesOf(open(b, "leader", r), "attach")[0].MayWithdraw {
 		t.Error("the leader is offered the withdrawal")
 	}

@@ -85,7 +85,7 @@ func TestADraftCountsOnceItIsSigned(t *testing.T) {
 			f["instalments/1/due_on"].V != "2026-05-01" || d.page.DraftFields["agreed_amount"].Text != "99000.00" {
 			t.Errorf("the draft is in the case: %v, %+v", f, d.page.Clocks)
 		}
-		if ledger := d.exported(); !strings.Contains(ledger, "归还30000元") || strings.Contains(ledger, "99000") {
+		if ledger := d.exported(); !strings.Contains(ledger, "达成书面协议") || strings.Contains(ledger, "99000") {
 			t.Errorf("the ledger has %s", ledger)
 		}
 		d.send("decideMediationCorrection", nil, values{"signed": true}).owes(99000, 99000, "2026-12-01", 0)

@@ -127,7 +127,7 @@ func TestAnswerGivesOwnDataAndBlacksOutOthers(t *testing.T) {
 		"people/0/address": "竹影弄七号", "people/1/name": "端木长青", "people/1/phone": "13905750002", "people/1/remark": "患有哮喘"})
 	b.step("duty", own, "note", matter.Input{Note: "已联系测试station，下周疏通"})
 	b.step("duty", own, "dispatch", matter.Input{Inputs: object{"to": fixture.Station}})
-	if _, err := b.Reveal(b.People["duty"], own.ID, "people/0/name", b.FirstCode("reveal_reason"), ""); err != nil {
+	if _, err := b.View(b.People["station"], own.ID); err != nil {
 		t.Fatal(err)
 	}
 	b.event("申请临时救助", object{"people/0/name": "淳于海", "people/0/idcard": nil, "content": "由闻人秋棠陪同前来"})
