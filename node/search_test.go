@@ -234,7 +234,7 @@ func TestSearchShowsWhatIsSeen(t *testing.T) {
 				if err != nil && !errors.Is(err, service.ErrNotFound) {
 					t.Fatal(err)
 				}
-				withheld := class == "team" && view.Fields["people/0/phone"].Hidden // That may be the caller.
+				withheld := class == "team" && strings.Contains(fmt.Sprint(view.Fields["content"].V), "电话***") // It is a caller's.
 				if err == nil && !withheld && rank[view.Sight] >= rank[class] && holds(r, word) {
 					want = append(want, r.ID.String())
 				}

@@ -504,7 +504,7 @@ func TestNeighboursOpenWhatIsSentToThem(t *testing.T) {
 						t.Errorf("%s, %s: %s there reads %q, %v", s.def.ID, s.how, who, v.Title, err)
 						continue
 					}
-					if s.file != nil && (who == "duty" || s.def.ID != "event") { // A call's attachment may show its caller.
+					if s.file != nil && (s.def.ID != "event" || who == "duty" && s.how == domain.OfferTo) { // A call's attachment may show its caller.
 						c.comes("the file of "+s.def.ID+" does not come",
 							func() bool { _, err := b.read(who, s.r, *s.file); return err == nil })
 					}

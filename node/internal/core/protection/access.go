@@ -260,10 +260,13 @@ func (b *Rules) AccessAt(target string, r *domain.Record) Access {
 	if id, err := envelope.ParseRecordID(target); err == nil && p.Accounts[id] != nil {
 		return b.AccessOf(policy.Caller{Subject: domain.Subject{User: id, Grants: p.Accounts[id].Grants}}, r)
 	}
-	if p.TenantOf(target) == target { // Its centre works on it.
-		return everything
+	g := domain.Grant{Role: domain.RoleStationOfficer, Organisation: target}
+	if p.TenantOf(target) == target {
+		if g.Role = domain.RoleDutyOfficer; involves(p, r, target) { // The matter is with its centre.
+			return everything
+		}
 	}
-	anybody := domain.Subject{User: envelope.RecordID{1}, Grants: []domain.Grant{{Role: domain.RoleStationOfficer, Organisation: target}}}
+	anybody := domain.Subject{User: envelope.RecordID{1}, Grants: []domain.Grant{g}}
 	return b.AccessOf(policy.Caller{Subject: anybody}, r)
 }
 
