@@ -3,6 +3,7 @@ package node_test
 import (
 	"encoding/json"
 	"errors"
+	"fmt"
 	"math/rand/v2"
 	"regexp"
 	"slices"
@@ -202,12 +203,19 @@ func (c *crowd) readable(who service.Caller) map[string]api.Record {
 	return out
 }
 
-// holds: somebody with that sight may know that all words are in the record.
+// holds reports whether somebody may know that all words are in the record. The page says which texts and people they get.
 func (w *written) holds(view api.Record, words string) bool {
+	shown := fmt.Sprint(view.Title, view.Fields["content"].V, view.Fields["facts"].V)
+	for _, e := range view.Timeline {
+		if e.Note != nil {
+			shown += fmt.Sprint(e.Note.V)
+		}
+	}
+	knowsPeople := view.Sight == "team" && !view.Fields["people/0/name"].Hidden && !view.Fields["petitioners/0/name"].Hidden
 	return !w.record.Erased && !slices.ContainsFunc(strings.Fields(words), func(word string) bool {
 		text := view.Sight == "text" || view.Sight == "team"
-		return !strings.Contains(view.Heading, word) && !(text && strings.Contains(w.text, word)) &&
-			!(view.Sight == "team" && (strings.Contains(w.names, word) || w.phone == word))
+		return !strings.Contains(view.Heading, word) && !(text && strings.Contains(w.text, word) && strings.Contains(shown, word)) &&
+			!(knowsPeople && (strings.Contains(w.names, word) || w.phone == word))
 	})
 }
 

@@ -3,6 +3,7 @@ package protection_test
 import (
 	"encoding/json"
 	"errors"
+	"path/filepath"
 	"slices"
 	"strings"
 	"testing"
@@ -12,7 +13,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/core/lookup"
 	"github.com/fengqiao/fengqiao/node/internal/core/matter"
-	"github.com/fengqiao/fengqiao/node/internal/core/protection"
+	"github.com/fengqiao/fengqiao/node/internal/core/store"
 	"github.com/fengqiao/fengqiao/node/internal/lib/errs"
 	"github.com/fengqiao/fengqiao/node/internal/testkit/apptest"
 	"github.com/fengqiao/fengqiao/node/internal/testkit/fixture"
@@ -275,8 +276,10 @@ func TestUnitsKeepTheContactsOfOpenMattersAtTheUpgrade(t *testing.T) {
 	bare := matter.Input{Inputs: map[string]any{"to": fixture.Village}}
 	open, about, waiting := b.Take("duty", call(b, story), "dispatch", bare), b.Take("duty", call(b, cards), "dispatch", bare), call(b, story)
 	b.Time.Add(time.Minute)
-	fixture.Must(t, protection.ForgetUpgradeTime(b.Views.Protection))
 	b.Stop()
+	local, err := store.OpenLocal(filepath.Join(b.Dir, "local.db")) // Release 0.5 left no such row.
+	fixture.Must(t, err)
+	fixture.Must(t, errors.Join(local.Delete("protection", []byte("upgraded_at")), local.Close()))
 	b.Reopen()
 	expect(b, "secretary", open, "story name number")
 	expect(b, "secretary", about, "")

@@ -174,7 +174,8 @@ func TestAVillageIsNotProposedForACallAboutItsPeople(t *testing.T) {
 		fields := map[string]any{"title": title, "type": "01", "village": fixture.Village}
 		draft := apptest.Call[registers.DraftProposals](b, "duty", "proposeForDraft", "", api.SimilarInput{Kind: "event", Fields: fields})
 		query := "step=dispatch&asks=to&record=" + b.MustCreate("duty", "event", "register", fields).ID.String()
-		for _, items := range [][]registers.Proposal{draft.Units, apptest.Call[registers.ProposalList](b, "duty", "listProposals", query, nil).Items} {
+		saved := apptest.Call[registers.ProposalList](b, "duty", "listProposals", query, nil)
+		for _, items := range [][]registers.Proposal{draft.Units, saved.Items} {
 			if slices.ContainsFunc(items, func(p registers.Proposal) bool { return p.Values["to"] == fixture.Village }) != proposed {
 				t.Errorf("%s: %+v", title, items)
 			}
