@@ -52,7 +52,7 @@ func writeOn(t *testing.T, dir, box string) {
 	}
 }
 
-// dispatchedEventHasItsMessage also checks that the note of the earlier dispatch, which was written for staff, stays out of it.
+// dispatchedEventHasItsMessage also checks that its title and the note of the earlier dispatch stay out of it, since nobody worded them.
 func dispatchedEventHasItsMessage(t *testing.T, duty *boxtest.Person, matters map[string]boxtest.Seen) {
 	for id, matter := range matters {
 		if matter.Title != "示例占道" {
@@ -60,8 +60,8 @@ func dispatchedEventHasItsMessage(t *testing.T, duty *boxtest.Person, matters ma
 		}
 		var r api.Record
 		duty.Do(http.MethodPost, "/records/"+id+"/task/copied", nil, &r)
-		if task := r.UnitTask; task == nil || task.CopiedAt == 0 || !strings.Contains(task.Message, "示例占道") ||
-			strings.Contains(task.Message, "请今天办") {
+		if task := r.UnitTask; task == nil || task.CopiedAt == 0 || !strings.Contains(task.Message, "枫源村 占道经营") ||
+			strings.Contains(task.Message, "示例占道") || strings.Contains(task.Message, "请今天办") {
 			t.Errorf("its task is %+v", task)
 		}
 		return
@@ -99,7 +99,7 @@ func keyReadsOldMatters(t *testing.T, url string, n *node.Node) {
 	event := map[string]any{"kind": "event", "fields": map[string]any{"title": "程序登记的示例", "type": "01"}}
 	err := errors.Join(n.Box.Call(t.Context(), service.Caller{}, "createMatter", key, event, &created),
 		n.Box.Call(t.Context(), service.Caller{}, "followMatters", key, nil, &page))
-	for _, title := range []string{"示例占道", "程序登记的示例"} {
+	for _, title := range []string{"枫源村 占道经营", "程序登记的示例"} {
 		if err != nil || !slices.ContainsFunc(page.Items, func(m struct{ ID, Title string }) bool { return m.Title == title }) {
 			t.Errorf("a key does not read %s among %v: %v", title, page.Items, err)
 		}

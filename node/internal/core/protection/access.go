@@ -69,6 +69,9 @@ func (b *Rules) accessTo(c policy.Caller, r *domain.Record) (a Access) {
 // ReadsWords reports whether the access gives the words that the report began with.
 func (a Access) ReadsWords() bool { return a.Words || a.Author }
 
+// ReadsAll reports whether nothing of a report's texts and people is withheld.
+func (a Access) ReadsAll(r *domain.Record) bool { return a.Reporter || a.Words && isObservation(r) }
+
 // Reads reports whether the access gives anything of a field of a report. The wording stands in for the title and the story.
 func (a Access) Reads(r *domain.Record, path string) bool {
 	switch {

@@ -45,7 +45,7 @@ func (s *searching) judge(id string) (m match, ok bool, err error) {
 
 // readsAll reports whether nothing of a report is kept from the caller. If something is, only the words that they read find it.
 // How much it resembles a query would tell what else it says.
-func (s *searching) readsAll(f lookup.Found) bool { return s.Access(f.Record).Reporter }
+func (s *searching) readsAll(f lookup.Found) bool { return s.Access(f.Record).ReadsAll(f.Record) }
 
 // notForCaller returns the hits that are alike and not for the caller, or else all full hits if none of them is.
 func (s *searching) notForCaller(ids []string) (others []string, err error) {
