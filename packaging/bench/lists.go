@@ -83,7 +83,8 @@ func seedDesk(ctx context.Context, o options, dir string) (err error) {
 			err = json.Unmarshal(answer, &made)
 		}
 		if err == nil && n%2 == 0 {
-			_, err = f.ask("/records/"+made.ID+"/steps/dispatch", fmt.Sprintf(`{"seen":%q,"inputs":{"to":"%s-S01"}}`, made.Version, demo.Township))
+			order := fmt.Sprintf(`{"seen":%q,"inputs":{"to":"%s-S01"},"wording":"请到现场处理"}`, made.Version, demo.Township)
+			_, err = f.ask("/records/"+made.ID+"/steps/dispatch", order)
 		}
 		if err != nil {
 			return err

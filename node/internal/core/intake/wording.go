@@ -312,7 +312,7 @@ func (in Intake) awaitedWordings(_ context.Context, v *view.Viewer) (rows []view
 	tenant := v.Policy.HomeOf(v.Caller, in.matters.Ledger.Organisation())
 	err = in.matters.Ledger.EachBetween(withUnitsKey(tenant), 0, math.MaxInt64, func(r *domain.Record) error {
 		def, known := v.Policy.Definition(r.Definition)
-		if !known || !protection.IsReport(r) {
+		if !known || !protection.IsReport(r) || protection.IsWorded(r) {
 			return nil
 		}
 		s, err := wordingOf(v, def, r)

@@ -35,6 +35,20 @@ func IsWording(r *domain.Record, e *domain.Entry) bool {
 	return marks.Of(*e) == marks.Wording && ByDesk(e.Actor, r)
 }
 
+// IsWorded reports whether a matter has a wording, and nothing was reported or corrected since. It decrypts nothing.
+func IsWorded(r *domain.Record) bool {
+	var wording, report *domain.Entry
+	for e := range r.Entries {
+		told := IsReportedEntry(e) || slices.ContainsFunc(e.Changed, func(path string) bool { return slices.Contains(toldFields, path) })
+		if IsWording(r, e) && (wording == nil || isBefore(wording, e)) {
+			wording = e
+		} else if told && (report == nil || isBefore(report, e)) {
+			report = e
+		}
+	}
+	return wording != nil && (report == nil || isBefore(report, wording))
+}
+
 // WordingOf returns the newest wording of a matter, or of the report that was converted into it.
 func (b *Rules) WordingOf(r *domain.Record) (w Wording, err error) {
 	if source := sourceOf(r); source != nil {
