@@ -16,7 +16,9 @@ import (
 // An accusation has its named readers instead.
 func (b *Rules) Bars(user envelope.RecordID, g domain.Grant, def *domain.Definition, r *domain.Record) bool {
 	if def.ID == records.KindAlarm {
-		return b.isAbout(r, func(def *domain.Definition, r *domain.Record) bool { return b.Bars(user, g, def, r) || b.isAccused(user, def, r) })
+		return b.isAbout(r, func(def *domain.Definition, r *domain.Record) bool {
+			return b.Bars(user, g, def, r) || b.isAccused(user, def, r)
+		})
 	}
 	p := b.ledger.Policy.Load()
 	if !IsReport(r) || p.Accounts[user] == nil || user == firstReport(r).CreatedBy || domain.Accuses(def, r) ||
