@@ -124,7 +124,8 @@ func (m *situation) maySend(p *policy.Policy, c policy.Caller) bool {
 
 // checks reports whether a step is the desk's check of an answer that has not left.
 func (m *situation) checks(p *policy.Policy, c policy.Caller, step *domain.Step) bool {
-	return (step.ID == "verify" || step.ID == "close") && m.told.Ending != nil && m.told.Owed() && m.maySend(p, c)
+	checks := step.ID == "verify" || step.ID == "close" && !m.forLedgers() // Closing stays one press if nobody waits for an answer.
+	return checks && m.told.Ending != nil && m.told.Owed() && m.maySend(p, c)
 }
 
 // occasion returns why a step has a text for this matter's readers.
