@@ -15,6 +15,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/core/lookup"
 	"github.com/fengqiao/fengqiao/node/internal/core/matter"
 	"github.com/fengqiao/fengqiao/node/internal/core/policy"
+	"github.com/fengqiao/fengqiao/node/internal/core/protection"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
 	"github.com/fengqiao/fengqiao/node/internal/core/view"
 	"github.com/fengqiao/fengqiao/node/internal/feature/duty"
@@ -500,11 +501,13 @@ func TestNeighboursOpenWhatIsSentToThem(t *testing.T) {
 						continue
 					}
 					v, err := b.Views.Page(b.people[who], s.r.ID)
-					if err != nil || !strings.Contains(v.Title+fmt.Sprint(v.Fields), "内情") {
+					access := b.Views.Protection.AccessOf(b.people[who], s.r)
+					knows := !protection.IsReport(s.r) || access.Reporter // The marker is the reporter's name too.
+					if err != nil || knows && !strings.Contains(v.Title+fmt.Sprint(v.Fields), "内情") {
 						t.Errorf("%s, %s: %s there reads %q, %v", s.def.ID, s.how, who, v.Title, err)
 						continue
 					}
-					if s.file != nil && (s.def.ID != "event" || who == "duty" && s.how == domain.OfferTo) { // A call's attachment may show its caller.
+					if s.file != nil && access.OpensFiles(s.r) {
 						c.comes("the file of "+s.def.ID+" does not come",
 							func() bool { _, err := b.read(who, s.r, *s.file); return err == nil })
 					}

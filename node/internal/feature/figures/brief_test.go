@@ -131,7 +131,7 @@ func TestBriefOfAWeek(t *testing.T) {
 			t.Errorf("got %s, want %s", got, want)
 		}
 	}
-	if got := named(brief.Overdue); got != "王**家门口路灯不亮||枫源村|测试liaison|超期8天;" {
+	if got := named(brief.Overdue); got != "反映人家门口路灯不亮||枫源村|测试liaison|超期8天;" {
 		t.Errorf("overdue: %s", got)
 	}
 	page := printed(b, "")

@@ -53,7 +53,6 @@ var exceptions = map[string][]exception{
 	"A box counts its records, its files and what it exchanges with other systems.": {
 		{"getHealth", `^\.checks\.`, comeAndGo},
 		{"getScanProgress", `^\.(done|pages)=`, count},
-		{"decideOutbox", `^\.waiting=`, count},
 	},
 	"The wall is told when to fetch its figures again.": {{"streamWall", `^(id: |event: |\.(n|kind|new)=)`, comeAndGo}},
 }
@@ -64,7 +63,7 @@ var noise = []exception{
 	{"search searchFor", `^\.(took_ms|head|indexed_to)=`, count},
 	{"getWall", `^\.seq=`, count},
 	{"streamEvents streamWall", `^(id: |\.(boot|n|head)=)`, count},
-	{"getOutbox listSystems", `^\.(waiting|items\.used_at)=`, count},
+	{"getOutbox decideOutbox listSystems", `^\.(waiting|items\.used_at)=`, count},
 	{"listSystemUses", `^\.items\.`, comeAndGo},
 	{"giveReceipt getWindowCodes", `^\.(number|words|link|qr|items\.qr)=`, comeAndGo},
 	{"writeWindowStick", ``, anything},                                        // It is encrypted for the holders of receipts.
