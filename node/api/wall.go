@@ -198,6 +198,7 @@ type WallEvent struct {
 	VillageName string `json:"village_name"`
 	StateTitle  string `json:"state_title"`
 	Tone        string `json:"tone"`
+	InHand      bool   `json:"in_hand,omitempty"` // somebody has to move it on
 	Lng         int64  `json:"lng,omitempty"` // snapped to about 100 m
 	Lat         int64  `json:"lat,omitempty"`
 }

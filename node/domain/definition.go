@@ -203,7 +203,10 @@ type State struct {
 	ID     string `yaml:"id" json:"id"`
 	Title  Text   `yaml:"title" json:"title"`
 	Closed bool   `yaml:"closed" json:"closed,omitempty"` // nothing is due any more
-	Tone   string `yaml:"tone" json:"tone,omitempty"`     // neutral, active, good, bad
+	Tone   string `yaml:"tone" json:"tone,omitempty"`     // the badge's colour: neutral, active, good, bad
+	// Phase and Outcome are declared from level 6. Ask the package status, which also knows those of the kinds below it.
+	Phase   Phase   `yaml:"phase" json:"phase,omitempty"`
+	Outcome StateOutcome `yaml:"outcome" json:"outcome,omitempty"`
 }
 
 // Step is something a person may do to a record.

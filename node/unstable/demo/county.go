@@ -13,6 +13,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/assembly"
 	"github.com/fengqiao/fengqiao/node/internal/core/lookup"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
+	"github.com/fengqiao/fengqiao/node/internal/core/status"
 	"github.com/fengqiao/fengqiao/node/internal/system/lists"
 	"github.com/fengqiao/fengqiao/node/service"
 )
@@ -122,7 +123,7 @@ func ConfirmStories(ctx context.Context, township *service.Box) error {
 	}
 	views := assembly.Of(township).Views
 	cases, err := views.QueryAll(ctx, justice, service.Query{Kinds: []string{records.KindMediation}}, func(f lookup.Found) bool {
-		return records.Filed(f.Def, f.Record) && !strings.HasPrefix(f.Record.Text("type"), familyDisputes)
+		return status.Filed(f.Def, f.Record) && !strings.HasPrefix(f.Record.Text("type"), familyDisputes)
 	})
 	if err != nil {
 		return err

@@ -111,7 +111,10 @@ export interface KindState {
   id: string
   title: Text
   closed?: boolean
+  /** The badge's colour, which decides nothing. */
   tone?: string
+  phase?: string
+  outcome?: string
 }
 /** Condition is a test on a record, see `node/domain`. */
 export interface Condition {

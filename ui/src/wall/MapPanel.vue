@@ -45,7 +45,7 @@ const places = computed(() => data.places!.map((p): Shown => {
 }))
 /** marks has shelters and cameras only on the pages about an emergency. */
 const marks = computed((): Mark[] => [
-  ...(data.live ?? []).filter((e) => e.tone === 'active' && e.urgency === 'urgent').map((e) => ({ ...e, sort: 'urgent' })),
+  ...(data.live ?? []).filter((e) => e.in_hand && e.urgency === 'urgent').map((e) => ({ ...e, sort: 'urgent' })),
   ...(data.outlook?.marks ?? []).filter((m) => ['incident', 'duty'].includes(props.page) || m.sort === 'gauge'),
 ])
 

@@ -12,6 +12,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/core/marks"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
+	"github.com/fengqiao/fengqiao/node/internal/core/status"
 )
 
 // DocAgreement is the document that holds the text of a written agreement.
@@ -111,14 +112,14 @@ func Of(def *domain.Definition, r *domain.Record) (all Agreements) {
 			}
 			filed, all.Drafted = false, false
 		case document == DocAgreement, filed && ChangesUnder(e, "documents/agreement/"):
-			if filed, all.Drafted = true, records.AwaitsOutcome(e.To) || all.Last().Typed; !all.Drafted {
+			if filed, all.Drafted = true, status.AwaitsOutcome(e.To) || all.Last().Typed; !all.Drafted {
 				all.Transcripts = append(all.Transcripts, i)
 			}
 			all.unsigned = all.unsigned || all.Drafted
 		case last < 0 || e.From == e.To:
 		case strings.HasPrefix(e.To, "confirm"):
 			all.Signed[last].Court = e.To
-		case records.AwaitsOutcome(e.From) != records.AwaitsOutcome(e.To): // Mediation began again, or ended without a new agreement.
+		case status.AwaitsOutcome(e.From) != status.AwaitsOutcome(e.To): // Mediation began again, or ended without a new agreement.
 			all.Drafted = false
 		}
 		if reopens(e) && !all.unsigned {

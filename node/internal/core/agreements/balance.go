@@ -8,6 +8,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/core/marks"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
+	"github.com/fengqiao/fengqiao/node/internal/core/status"
 )
 
 // A payment is a proof of performance with an amount, or a step that gave an instalment its day of performance.
@@ -60,7 +61,7 @@ func BalanceOf(def *domain.Definition, r *domain.Record) Balance {
 				b.Add(Payment{i, b.Round, at, r.Text(at + "performed_on"), r.Int(at + "amount"), marks.OfAny(e) == marks.Payment})
 			}
 		}
-		if marks.OfAny(e) == "" && !records.AwaitsOutcome(e.To) {
+		if marks.OfAny(e) == "" && !status.AwaitsOutcome(e.To) {
 			b.readInstalments(steps, i)
 		}
 	}
@@ -76,7 +77,7 @@ func termsOf(r *domain.Record, all Agreements) *domain.Record {
 	}
 	steps, last := records.StandingSteps(r), all.Last()
 	fixed := last.Step
-	for i := fixed + 1; i < len(steps) && !last.Typed && !records.AwaitsOutcome(steps[i].To); i++ {
+	for i := fixed + 1; i < len(steps) && !last.Typed && !status.AwaitsOutcome(steps[i].To); i++ {
 		if corrects(steps[i]) && slices.ContainsFunc(steps[i].Changed, IsTerm) {
 			fixed = i
 		}

@@ -8,6 +8,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/core/marks"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
+	"github.com/fengqiao/fengqiao/node/internal/core/status"
 	"github.com/fengqiao/fengqiao/node/internal/lib/clock"
 )
 
@@ -60,7 +61,7 @@ func drafts(e domain.Entry, path string) bool {
 	if instalment, dates := strings.CutSuffix(path, "/paid_on"); dates {
 		return byForm && slices.Contains(e.Changed, instalment+"/due_on")
 	}
-	isClaim := strings.HasPrefix(path, "parties/") && records.AwaitsOutcome(e.To)
+	isClaim := strings.HasPrefix(path, "parties/") && status.AwaitsOutcome(e.To)
 	return IsTerm(path) && !isClaim || path == "perform_by" && byForm
 }
 

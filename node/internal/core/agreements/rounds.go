@@ -6,6 +6,7 @@ import (
 
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
+	"github.com/fengqiao/fengqiao/node/internal/core/status"
 	"github.com/fengqiao/fengqiao/node/internal/lib/clock"
 	"github.com/fengqiao/fengqiao/node/internal/lib/report"
 )
@@ -18,7 +19,7 @@ func isCase(def *domain.Definition) bool { return def.ID == records.KindMediatio
 // reopens reports whether a step begins a further round. A township that takes over an ended case mediates it again.
 func reopens(e domain.Entry) bool {
 	if e.Effect == domain.TakeOver {
-		return records.AwaitsOutcome(e.To) && !records.AwaitsOutcome(e.From)
+		return status.AwaitsOutcome(e.To) && !status.AwaitsOutcome(e.From)
 	}
 	return e.To == "mediating" && slices.Contains([]string{"breached", "confirmation_refused", "failed", "terminated"}, e.From)
 }
@@ -158,7 +159,7 @@ func (o round) dateAgreement(c *report.Case, whole *domain.Record) {
 
 // paidBefore sums the payments under the agreements of earlier rounds.
 func (o round) paidBefore(def *domain.Definition) (sum int64) {
-	ending := o.lastStep(func(e domain.Entry) bool { return records.AwaitsOutcome(e.To) }) + 1
+	ending := o.lastStep(func(e domain.Entry) bool { return status.AwaitsOutcome(e.To) }) + 1
 	for _, p := range BalanceOf(def, o.record).Payments {
 		if p.Step < ending {
 			sum += p.Amount

@@ -367,6 +367,23 @@ func (v *validator) states() {
 		if !slices.Contains([]string{"", "neutral", "active", "good", "bad"}, s.Tone) {
 			v.bad(path+".tone", "色调只能是 neutral、active、good、bad", "The tone is neutral, active, good or bad.")
 		}
+		v.phase(path, s)
+	}
+}
+
+// levelPhases is the level from which each state declares its phase.
+const levelPhases = 6
+
+func (v *validator) phase(path string, s domain.State) {
+	switch {
+	case v.def.Level < levelPhases && s.Phase == "" && s.Outcome == "":
+	case !slices.Contains(domain.Phases, s.Phase):
+		v.bad(path+".phase", fmt.Sprintf("请写明办理阶段，是 %v 之一", domain.Phases), fmt.Sprintf("Give the phase, one of %v.", domain.Phases))
+	case s.Closed != s.Phase.Final():
+		v.bad(path+".closed", "阶段是 closed 或 merged 的状态要写 closed: true，其他状态不能写",
+			"A state is closed if, and only if, its phase is closed or merged.")
+	case s.Outcome != "" && s.Outcome != domain.Positive && s.Outcome != domain.Negative:
+		v.bad(path+".outcome", "结果只能是 positive 或 negative", "The outcome is positive or negative.")
 	}
 }
 

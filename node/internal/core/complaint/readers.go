@@ -8,6 +8,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/core/marks"
 	"github.com/fengqiao/fengqiao/node/internal/core/policy"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
+	"github.com/fengqiao/fengqiao/node/internal/core/status"
 )
 
 // readersOf returns the accounts that may read one record of a complaint that accuses somebody.
@@ -63,17 +64,13 @@ func (c *Complaint) readersOfDuplicate(m *member, readers []string, barred func(
 	if slices.ContainsFunc(readers, func(account string) bool { return c.policy.WorksAt(account, m.record.Custodian) }) {
 		return nil
 	}
-	lead := m
-	for range c.members { // Merges at two boxes can form a circle.
-		if lead.record.Merged() && c.byID[lead.record.Parent] != nil {
-			lead = c.byID[lead.record.Parent]
-		}
-	}
+	leads := c.leadsOf(m)
+	lead := leads[len(leads)-1]
 	if lead.record.Merged() {
 		return nil
 	}
 	added := slices.DeleteFunc(c.readersOf(lead), barred)
-	if !records.IsOpen(lead.def, lead.record) && awaitsAnswer(m.record, lead.def, lead.record) {
+	if !status.IsOpen(lead.def, lead.record) && awaitsAnswer(m.record, lead.def, lead.record) {
 		added = append(added, c.firstAble(m, domain.Note, slices.Concat(readers, added), barred, m.record.Custodian)...)
 	}
 	return added
@@ -88,8 +85,7 @@ func awaitsAnswer(duplicate *domain.Record, def *domain.Definition, lead *domain
 			!slices.ContainsFunc(lead.Steps, func(s domain.Entry) bool { return s.Step == "reopen" && s.At > e.At })
 	}
 	shared := func(e domain.Entry) bool {
-		state, known := def.State(e.To)
-		return known && (state.Closed || e.To == "resolved") && marks.AnswerOf(e).Shared && decided(e)
+		return status.PhaseOf(def, e.To).Over() && marks.AnswerOf(e).Shared && decided(e)
 	}
 	return followed && !duplicate.Erased && !lead.Erased &&
 		!slices.ContainsFunc(duplicate.Appended, decided) && !slices.ContainsFunc(lead.Steps, shared)
@@ -113,8 +109,8 @@ func (c *Complaint) namedFor(box Box, m *member) (named []string, err error) {
 			return nil, err
 		}
 	}
-	for range c.members { // Merges at two boxes can form a circle.
-		if m = c.byID[m.record.Parent]; m == nil || !m.accuses() {
+	for _, m := range c.leadsOf(m)[1:] {
+		if !m.accuses() {
 			break
 		}
 		for _, account := range domain.Named(m.def, m.record) {
@@ -160,7 +156,7 @@ func (c *Complaint) standIns(m *member, readers []string, barred func(string) bo
 	switch {
 	case len(m.undecided) > 0:
 		return c.firstAble(m, domain.Adopt, readers, barred, r.Custodian)
-	case r.Erased || !records.IsOpen(m.def, r):
+	case r.Erased || !status.IsOpen(m.def, r):
 		return nil
 	}
 	added := c.firstAble(m, domain.Move, readers, barred, r.Holder, r.Custodian)
@@ -184,7 +180,7 @@ func (c *Complaint) standIns(m *member, readers []string, barred func(string) bo
 // unhandled reports whether an open record of an accusing complaint has people who could move it on, and all are accused or away.
 func (c *Complaint) unhandled(m *member) bool {
 	r := m.record
-	if m.accuses() || r.Erased || r.Merged() || !records.IsOpen(m.def, r) {
+	if m.accuses() || r.Erased || r.Merged() || !status.IsOpen(m.def, r) {
 		return false
 	}
 	anybody, accused := false, c.accusedFor(m)
@@ -275,4 +271,18 @@ func (c *Complaint) ableAt(m *member, office string, effect domain.Effect) map[s
 		}
 	}
 	return able
+}
+
+// leadsOf returns a member and those into which it was merged, as far as this box has them.
+func (c *Complaint) leadsOf(m *member) (leads []*member) {
+	chain, _ := status.Follow(m.record, status.MergedInto, func(id envelope.RecordID) (*domain.Record, error) { // It cannot fail.
+		if next := c.byID[id]; next != nil {
+			return next.record, nil
+		}
+		return nil, nil
+	})
+	for _, r := range chain {
+		leads = append(leads, c.byID[r.ID])
+	}
+	return leads
 }

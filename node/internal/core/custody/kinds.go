@@ -14,6 +14,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/core/ledger"
 	"github.com/fengqiao/fengqiao/node/internal/core/policy"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
+	"github.com/fengqiao/fengqiao/node/internal/core/status"
 )
 
 // ErrLevel means that a level is in force already, or beyond this release.
@@ -128,9 +129,9 @@ func (b *Custody) renews(p *policy.Policy, now *domain.Definition, r *domain.Rec
 	}
 	if now.ID != records.KindPetition {
 		// A step would void an acceptance of the offer that is on its way. Texts from before level 3 were not written for outsiders.
-		return records.IsOpen(old, r) && r.Offer == nil && (old.Level > domain.LevelWords || now.ID == records.KindEvent && !r.Has("receipt"))
+		return status.IsOpen(old, r) && r.Offer == nil && (old.Level > domain.LevelWords || now.ID == records.KindEvent && !r.Has("receipt"))
 	}
-	return records.IsOpen(old, r) || r.Text("close_reason") == "no_review" // Somebody may have asked in time all the same.
+	return status.IsOpen(old, r) || r.Text("close_reason") == "no_review" // Somebody may have asked in time all the same.
 }
 
 func (b *Custody) renew(ctx context.Context, now *domain.Definition, id envelope.RecordID) error {

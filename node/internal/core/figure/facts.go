@@ -9,6 +9,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/core/marks"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
+	"github.com/fengqiao/fengqiao/node/internal/core/status"
 	"github.com/fengqiao/fengqiao/node/internal/lib/clock"
 	"github.com/fengqiao/fengqiao/node/internal/lib/report"
 	"github.com/fengqiao/fengqiao/node/internal/lib/topic"
@@ -91,13 +92,13 @@ type Matter struct {
 	Topic  string // of an event, as everybody may know it
 	Due    int64  // the nearest deadline that runs, 0 for none
 	Rounds []Round
-	Shared []records.Result // of the matter that it was merged into
-	Cases  []report.Case    // the rounds of a mediation that was accepted
+	Shared []status.Result // of the matter that it was merged into
+	Cases  []report.Case   // the rounds of a mediation that was accepted
 
 	steps   []*domain.Entry // that nobody took back
-	results []records.Result
+	results []status.Result
 	ratings []records.Rating
-	worker  string // see records.Unit
+	worker  string // see status.Unit
 	months  []month
 }
 
@@ -110,8 +111,8 @@ func (m *Matter) readHistory() {
 			m.steps = m.steps[:len(m.steps)-1]
 		}
 	}
-	m.results, _ = records.Results(m.Def, m.Record)
-	m.worker = records.Unit(m.Def, m.Record)
+	m.results, _ = status.Results(m.Def, m.Record)
+	m.worker = status.Unit(m.Def, m.Record)
 }
 
 // Facts reads a matter.
@@ -119,7 +120,7 @@ func (c *Catalogue) Facts(m Matter) Facts {
 	m.readHistory()
 	m.ratings, _ = records.Ratings(m.Record)
 	m.months = m.workedMonths()
-	x, mistaken := m.codes(), records.Mistaken(m.Record)
+	x, mistaken := m.codes(), status.Mistaken(m.Record)
 	for _, f := range c.All {
 		var marks []Mark
 		switch {
@@ -171,7 +172,7 @@ func (f *Figure) Concerns(kind string) bool {
 }
 
 func (m *Matter) fits(f *Figure) bool {
-	if !f.Concerns(m.Def.ID) || f.of != nil && !m.fits(f.of) || f.Filed && !records.ImportedClosed(m.Def, m.Record) {
+	if !f.Concerns(m.Def.ID) || f.of != nil && !m.fits(f.of) || f.Filed && !status.ImportedClosed(m.Def, m.Record) {
 		return false
 	}
 	if f.Supervised && !slices.ContainsFunc(m.Appended, records.DemandsAnswer) {
@@ -248,11 +249,11 @@ func (m *Matter) ratingMarks(f *Figure) (out []Mark) {
 }
 
 // unitAt is unit for what can happen more than once, each time after another result.
-func (m *Matter) unitAt(f *Figure, results []records.Result, at int64) string {
+func (m *Matter) unitAt(f *Figure, results []status.Result, at int64) string {
 	if _, converted := records.Successor(m.Record); converted || f.Who == whoReporter {
 		return m.unit(f)
 	}
-	return cmp.Or(records.UnitAt(results, at), m.worker)
+	return cmp.Or(status.UnitAt(results, at), m.worker)
 }
 
 func (m *Matter) marks(f *Figure) (out []Mark) {
@@ -281,7 +282,7 @@ func (m *Matter) marks(f *Figure) (out []Mark) {
 		}
 		return out
 	case root.At == AtClosed:
-		for _, at := range records.Closings(m.Def, m.Record) {
+		for _, at := range status.Closings(m.Def, m.Record) {
 			add(at, n, m.Custodian, m.unitAt(root, m.results, at))
 		}
 	default:
@@ -294,7 +295,7 @@ func (m *Matter) marks(f *Figure) (out []Mark) {
 const always = 1
 
 func (m *Matter) moment(f *Figure) int64 {
-	open := records.IsOpen(m.Def, m.Record)
+	open := status.IsOpen(m.Def, m.Record)
 	switch {
 	case f.At == AtReported:
 		return m.CameUp
@@ -328,7 +329,7 @@ func (m *Matter) unit(f *Figure) string {
 	case f.Who == whoReporter:
 		return m.Reporter
 	case f.At == AtDue:
-		return records.Turn(m.Record)
+		return status.Turn(m.Record)
 	}
 	if unit, ok := m.resultUnit(f); ok {
 		return unit

@@ -10,6 +10,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/core/matter"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
+	"github.com/fengqiao/fengqiao/node/internal/core/status"
 	"github.com/fengqiao/fengqiao/node/internal/core/view"
 )
 
@@ -184,7 +185,7 @@ func (in Intake) EachLifeAtRisk(tenant string, visit func(*domain.Record) error)
 		if err == nil {
 			c, err = in.cryOf(alarm)
 		}
-		if c.def != nil && records.Runs(c.def, c.about) && !Over(c.def, c.about.State) {
+		if c.def != nil && status.Runs(c.def, c.about) && !status.IsOver(c.def, c.about) {
 			err = errors.Join(err, visit(c.about))
 		}
 		failed = errors.Join(failed, err)

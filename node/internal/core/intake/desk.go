@@ -12,6 +12,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/core/matter"
 	"github.com/fengqiao/fengqiao/node/internal/core/policy"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
+	"github.com/fengqiao/fengqiao/node/internal/core/status"
 	"github.com/fengqiao/fengqiao/node/internal/core/view"
 	"github.com/fengqiao/fengqiao/node/internal/lib/errs"
 )
@@ -22,7 +23,7 @@ const stepLift = "lift_hold"
 // decidesOnHold reports whether a matter is held and the caller is one of those who confirm or lift that.
 func (in Intake) decidesOnHold(c policy.Caller, def *domain.Definition, r *domain.Record) bool {
 	p := in.matters.Ledger.Policy.Load()
-	return records.Held(def, r) && in.matters.Ledger.HoldsSeat(r.Custodian) && lookup.See(p, c.Subject, def, r).Sight == domain.SightTeam &&
+	return status.Held(def, r) && in.matters.Ledger.HoldsSeat(r.Custodian) && lookup.See(p, c.Subject, def, r).Sight == domain.SightTeam &&
 		(domain.Accuses(def, r.Bare()) || in.matters.Protection.MayWord(c.OffShift(), def, r)) && !in.accusesAuthor(c, r)
 }
 

@@ -14,6 +14,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/core/matter"
 	"github.com/fengqiao/fengqiao/node/internal/core/policy"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
+	"github.com/fengqiao/fengqiao/node/internal/core/status"
 	"github.com/fengqiao/fengqiao/node/internal/lib/errs"
 )
 
@@ -67,13 +68,7 @@ func graverAlarm(r *domain.Record, urgency string, cause domain.Entry, at string
 
 func (in Intake) ended(r *domain.Record) bool {
 	def, known := in.matters.Ledger.Policy.Load().Definition(r.Definition)
-	return !known || Over(def, r.State)
-}
-
-// Over reports whether the work on a matter is over in a state.
-func Over(def *domain.Definition, state string) bool {
-	s, known := def.State(state)
-	return known && (s.Closed || s.Tone == "good") || state == "resolved" || state == "self_resolved"
+	return !known || status.IsOver(def, r)
 }
 
 // pendingEscalations returns the notes with a higher level that no step has applied yet.

@@ -13,6 +13,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/core/policy"
 	"github.com/fengqiao/fengqiao/node/internal/core/protection"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
+	"github.com/fengqiao/fengqiao/node/internal/core/status"
 	"github.com/fengqiao/fengqiao/node/internal/core/view"
 	"github.com/fengqiao/fengqiao/node/internal/lib/errs"
 )
@@ -46,7 +47,7 @@ func (in Intake) givesFiles(c policy.Caller, def *domain.Definition, r *domain.R
 // annotateFiles asks the desk whether the units may open a report's attachments.
 func (in Intake) annotateFiles(v *view.Viewer, f lookup.Found, out *api.Record) error {
 	targets, err := in.lackingFiles(f.Record)
-	if len(targets) == 0 || !records.IsOpen(f.Def, f.Record) || !in.givesFiles(v.Caller, f.Def, f.Record) {
+	if len(targets) == 0 || !status.IsOpen(f.Def, f.Record) || !in.givesFiles(v.Caller, f.Def, f.Record) {
 		return err
 	}
 	names := in.names(targets)

@@ -15,6 +15,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/core/matter"
 	"github.com/fengqiao/fengqiao/node/internal/core/policy"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
+	"github.com/fengqiao/fengqiao/node/internal/core/status"
 	"github.com/fengqiao/fengqiao/node/internal/lib/danger"
 	"github.com/fengqiao/fengqiao/node/internal/lib/errs"
 	"github.com/fengqiao/fengqiao/node/internal/lib/seal"
@@ -198,7 +199,7 @@ func (in Intake) followRoster(ctx context.Context, tenant string, _ int64) error
 func (in Intake) updateReaders(ctx context.Context, r *domain.Record) error {
 	m := in.matters
 	def, known := m.Ledger.Policy.Load().Definition(r.Definition)
-	if !known || !records.Held(def, r) || !domain.Accuses(def, r.Bare()) || r.Offer != nil {
+	if !known || !status.Held(def, r) || !domain.Accuses(def, r.Bare()) || r.Offer != nil {
 		return nil
 	}
 	text, err := in.textOf(def, r)

@@ -9,6 +9,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/core/jobs"
 	"github.com/fengqiao/fengqiao/node/internal/core/ledger"
@@ -16,6 +17,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/core/matter"
 	"github.com/fengqiao/fengqiao/node/internal/core/policy"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
+	"github.com/fengqiao/fengqiao/node/internal/core/status"
 	"github.com/fengqiao/fengqiao/node/internal/core/view"
 	"github.com/fengqiao/fengqiao/node/internal/lib/errs"
 )
@@ -96,7 +98,7 @@ func escalatedKey(custodian string) []byte { return records.KeyOf("escalated", c
 
 // index lists the held matters, those with a higher level that is still to be applied, and those that may need a wording.
 func index(d *ledger.Deriver, _ *policy.Policy, _ string) {
-	if domain.Accuses(d.Def, d.R) && records.Held(d.Def, d.R) {
+	if domain.Accuses(d.Def, d.R) && status.Held(d.Def, d.R) {
 		d.Key(heldKey(d.R.Custodian), d.R.CreatedAt)
 	}
 	if d.Open && policy.IsMatter(d.Def) && (records.WithUnit(d.R) || len(d.R.Assists) > 0) {
@@ -125,21 +127,19 @@ func (in Intake) leading(r *domain.Record) (*domain.Record, error) {
 	return in.followLinks(accusation)
 }
 
-// followLinks follows merges, and conversions whose source still waits for the outcome.
-func (in Intake) followLinks(r *domain.Record) (_ *domain.Record, err error) {
-	for err == nil {
-		next, converted := records.Successor(r)
-		switch {
-		case r.Merged():
-			next = r.Parent
-		case !converted || r.State != domain.StateConverted:
-			return r, nil
-		}
-		var lead *domain.Record
-		if lead, err = in.matters.Ledger.Record(next); err == nil && converted && lead.Erased {
-			return r, nil
-		}
-		r = lead
+// followLinks follows merges, and conversions whose source still waits for the outcome of a matter that was not erased.
+func (in Intake) followLinks(r *domain.Record) (*domain.Record, error) {
+	chain, err := status.Follow(r, func(r *domain.Record) (envelope.RecordID, bool) {
+		next, replaced := status.Replacement(r)
+		return next, replaced && (r.Merged() || r.State == domain.StateConverted)
+	}, in.matters.Ledger.Record)
+	if err != nil {
+		return nil, err
 	}
-	return nil, err
+	for i, r := range chain[:len(chain)-1] {
+		if !r.Merged() && chain[i+1].Erased {
+			return r, nil
+		}
+	}
+	return chain[len(chain)-1], nil
 }

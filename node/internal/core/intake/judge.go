@@ -11,6 +11,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/core/matter"
 	"github.com/fengqiao/fengqiao/node/internal/core/policy"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
+	"github.com/fengqiao/fengqiao/node/internal/core/status"
 	"github.com/fengqiao/fengqiao/node/internal/core/view"
 	"github.com/fengqiao/fengqiao/node/internal/lib/errs"
 )
@@ -37,12 +38,12 @@ func (c openCry) judged() bool {
 	if c.def == nil {
 		return false
 	}
-	if records.Runs(c.def, c.about) && !Over(c.def, c.about.State) {
+	if status.Runs(c.def, c.about) && !status.IsOver(c.def, c.about) {
 		return true
 	}
 	return slices.ContainsFunc(slices.Concat(records.StandingSteps(c.about), c.about.Appended), func(e domain.Entry) bool {
 		decides := takesUp(c.about, e.Step) || slices.Contains(e.Changed, records.FieldUrgency) ||
-			e.Effect == domain.Move && (c.def.ID != records.KindEvent || e.To != e.From && Over(c.def, e.To)) ||
+			e.Effect == domain.Move && (c.def.ID != records.KindEvent || e.To != e.From && status.PhaseOf(c.def, e.To).Over()) ||
 			e.Effect == domain.LinkTo && records.Responded(c.about)
 		return decides && e.Effect != domain.Create && e.At > c.alarm.CreatedAt && slices.Contains(deskRoles, e.Actor.Role)
 	})

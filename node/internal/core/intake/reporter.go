@@ -12,6 +12,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/core/policy"
 	"github.com/fengqiao/fengqiao/node/internal/core/protection"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
+	"github.com/fengqiao/fengqiao/node/internal/core/status"
 	"github.com/fengqiao/fengqiao/node/internal/core/view"
 	"github.com/fengqiao/fengqiao/node/internal/lib/errs"
 )
@@ -86,7 +87,7 @@ func (in Intake) names(targets []string) string {
 // annotateReporter tells a unit who keeps the reporter, and offers the desk to give the contact.
 func (in Intake) annotateReporter(v *view.Viewer, f lookup.Found, out *api.Record) error {
 	r, def := f.Record, f.Def
-	if f.Sight < domain.SightTeam || !records.IsOpen(def, r) || !protection.IsReport(r) {
+	if f.Sight < domain.SightTeam || !status.IsOpen(def, r) || !protection.IsReport(r) {
 		return nil
 	}
 	if !in.matters.Protection.MayWord(v.Caller, def, r) {

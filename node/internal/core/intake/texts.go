@@ -11,6 +11,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/core/audit"
 	"github.com/fengqiao/fengqiao/node/internal/core/matter"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
+	"github.com/fengqiao/fengqiao/node/internal/core/status"
 	"github.com/fengqiao/fengqiao/node/internal/lib/errs"
 	"github.com/fengqiao/fengqiao/node/internal/lib/seal"
 	"github.com/fengqiao/fengqiao/node/internal/lib/wire"
@@ -81,7 +82,7 @@ func (w *screening) act(t matter.SentText, v verdict) error {
 	if known, err := w.known(t, r); known || err != nil {
 		return err
 	}
-	if directs := atDesk(w.Sender) && records.Runs(kind, w.after(t.Draft)); v.danger && !directs { // Such a leader speaks for the desk.
+	if directs := atDesk(w.Sender) && status.Runs(kind, w.after(t.Draft)); v.danger && !directs { // Such a leader speaks for the desk.
 		w.cries = append(w.cries, t)
 	}
 	if t.Draft.Relay == matter.RelayedFromCitizen && r != nil {

@@ -18,6 +18,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/core/policy"
 	"github.com/fengqiao/fengqiao/node/internal/core/protection"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
+	"github.com/fengqiao/fengqiao/node/internal/core/status"
 	"github.com/fengqiao/fengqiao/node/internal/core/view"
 	"github.com/fengqiao/fengqiao/node/internal/lib/deidentify"
 	"github.com/fengqiao/fengqiao/node/internal/lib/errs"
@@ -236,7 +237,7 @@ func (in Intake) annotateWording(v *view.Viewer, f lookup.Found, out *api.Record
 		action.Title, action.Initials = v.Say("修改转述", "Correct the wording"), "xgzs"
 	}
 	out.Actions = append(out.Actions, action)
-	if readers != "" && out.Wording.Missing && records.IsOpen(def, r) {
+	if readers != "" && out.Wording.Missing && status.IsOpen(def, r) {
 		out.Notes = append(out.Notes, api.RecordNote{ID: "wording", Urgent: true, Text: lacksWording(v, readers, s),
 			Button: &api.NextStep{Step: action.Step, Title: action.Title}})
 	}

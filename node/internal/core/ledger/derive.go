@@ -15,6 +15,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/core/policy"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
+	"github.com/fengqiao/fengqiao/node/internal/core/status"
 	"github.com/fengqiao/fengqiao/node/internal/core/store"
 	"github.com/fengqiao/fengqiao/node/internal/lib/errs"
 	"github.com/fengqiao/fengqiao/node/internal/lib/seal"
@@ -103,7 +104,7 @@ func (b *Ledger) Derive(r *domain.Record) (store.Derived, error) {
 	if !ok {
 		return store.Derived{}, errors.New("service: record " + r.ID.String() + " follows an unknown definition")
 	}
-	d := &Deriver{R: r, Def: def, home: b.atHome(r), Open: records.IsOpen(def, r), due: records.NoDue, made: CameUp(r)}
+	d := &Deriver{R: r, Def: def, home: b.atHome(r), Open: status.IsOpen(def, r), due: records.NoDue, made: CameUp(r)}
 	d.out = store.Derived{Index: make([][]byte, 0, usualKeys), Counters: make([]store.Count, 0, usualCounters)}
 	if r.Import != "" {
 		d.Key(records.KeyOf("i", r.Import), 0)
@@ -213,10 +214,10 @@ func (d *Deriver) lists() {
 	d.Key(records.KeyOf("k", kind), d.made)
 	d.Key(records.KeyOf("c", r.Custodian, kind), math.MaxInt64-r.ChangedAt)
 	d.Key(records.KeyOf("s", r.Custodian, kind, r.State), math.MaxInt64-r.ChangedAt)
-	if closed := records.ClosedAt(d.Def, r); closed > 0 {
+	if closed := status.ClosedAt(d.Def, r); closed > 0 {
 		d.Key(records.KeyOf("ce", r.Custodian, kind), math.MaxInt64-closed)
 	}
-	if said := records.Wishes(d.Def, r); len(said) > 0 {
+	if said := status.Wishes(d.Def, r); len(said) > 0 {
 		d.Key(records.KeyOf("e", r.Custodian), said[0].At)
 	}
 	if d.Def.Family == domain.FamilyRegister { // nobody's work: it stands in no list of that
@@ -282,12 +283,12 @@ func (d *Deriver) figures() {
 	}
 	village := r.Text(domain.FieldVillage)
 	d.count("s", r.Custodian, kind, r.State)
-	counts := !records.Mistaken(r)
+	counts := !status.Mistaken(r)
 	if d.made > 0 && counts {
 		d.reported(village)
 	}
 	if counts && !r.Merged() { // what it was merged into counts
-		closings := records.Closings(d.Def, r)
+		closings := status.Closings(d.Def, r)
 		for i, closed := range closings {
 			d.count("x", r.Custodian, kind, records.DayOf(closed))
 			if o := r.Text(d.Def.Search.Outcome); o != "" && !d.Open && i == len(closings)-1 {

@@ -246,7 +246,7 @@ func (t *Turn) Merge(child, parent envelope.RecordID) error {
 		return err
 	}
 	return t.stageHalf(parent, domain.MergeFrom,
-		map[string]any{domain.InRecord: child.String(), domain.InClocks: records.MergedClocks(def, r, main)})
+		map[string]any{domain.InRecord: child.String(), domain.InClocks: policy.MergedClocks(def, r, main)})
 }
 
 func (t *Turn) stageHalf(id envelope.RecordID, effect domain.Effect, open map[string]any) error {

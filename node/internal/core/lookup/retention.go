@@ -10,6 +10,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/core/marks"
 	"github.com/fengqiao/fengqiao/node/internal/core/policy"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
+	"github.com/fengqiao/fengqiao/node/internal/core/status"
 )
 
 // keptAtLeast is the retention, in years, of what has none of its own.
@@ -21,7 +22,7 @@ func RetentionOf(def *domain.Definition, r *domain.Record) (closedIn, years int)
 	if err != nil {
 		years = keptAtLeast
 	}
-	closed := max(records.ClosedAt(def, r), ledger.CameUp(r))
+	closed := max(status.ClosedAt(def, r), ledger.CameUp(r))
 	if closed == 0 {
 		closed = r.CreatedAt
 	}
@@ -37,7 +38,7 @@ func RetentionEnds(def *domain.Definition, r *domain.Record) (year int, limited 
 // ConsentOn reads who wants a record erased. Who may not erase it any more
 // does not count, so somebody else has to agree.
 func ConsentOn(p *policy.Policy, def *domain.Definition, r *domain.Record) (c records.Consent) {
-	said := records.Wishes(def, r)
+	said := status.Wishes(def, r)
 	if len(said) == 0 {
 		return c
 	}

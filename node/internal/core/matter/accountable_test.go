@@ -1,8 +1,10 @@
 package matter_test
 
 import (
+	"encoding/json"
 	"errors"
 	"slices"
+	"strings"
 	"testing"
 	"time"
 
@@ -165,4 +167,22 @@ func TestInspectorOrdersTheirOwnFinding(t *testing.T) {
 	if _, err := b.Step(t.Context(), b.People["station"], r.ID, "order_own", "", order); !errors.Is(err, errs.ErrForbidden) {
 		t.Errorf("the inspector took the hazard from the village: %v", err)
 	}
+}
+
+func TestAUnitDoesNotRecheckWhatItReportedAsPutRight(t *testing.T) {
+	t.Parallel()
+	b := apptest.New(t)
+	r := b.MustCreate("station", "hazard", "found", values{"title": "安全出口上锁", "type": b.FirstCode("hazard_type"), "grade": "major"})
+	r = b.Take("station", r, "order_own", matter.Input{Fields: values{"measures": "打开出口", "rectify_by": "2026-03-20"}})
+	r = b.Take("station", r, "rectify", matter.Input{Fields: values{"result": "已整改"}})
+	if _, err := b.Step(t.Context(), b.People["station"], r.ID, "pass", "", matter.Input{}); !fixture.RefusedAs(err, "measured_by") {
+		t.Errorf("the station rechecks its own result: %v", err)
+	}
+	if page, err := b.View(b.People["duty"], r.ID); err != nil || page.Next == nil || page.Next.Step != "pass" {
+		t.Errorf("the desk is asked for %+v: %v", page.Next, err)
+	}
+	if rows := apptest.Call[json.RawMessage](b, "duty", "getInbox", "", nil); !strings.Contains(string(rows), r.ID.String()) {
+		t.Errorf("the desk's inbox lacks it: %s", rows)
+	}
+	b.Take("duty", r, "pass", matter.Input{})
 }

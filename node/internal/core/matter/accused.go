@@ -16,6 +16,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/core/health"
 	"github.com/fengqiao/fengqiao/node/internal/core/policy"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
+	"github.com/fengqiao/fengqiao/node/internal/core/status"
 	"github.com/fengqiao/fengqiao/node/internal/lib/errs"
 )
 
@@ -232,7 +233,7 @@ func (c *handing) sent(to string) {
 	switch {
 	case len(c.accused) == 0 && c.before.ID.IsZero(): // taken, and nobody there knows of it
 	case len(c.accused) == 0 && c.by.Role == domain.RoleBox && to == c.p.AboveTenant(c.before.Custodian): // nobody here may read it
-	case len(c.accused) == 0 && records.Held(c.def, c.before):
+	case len(c.accused) == 0 && status.Held(c.def, c.before):
 		c.wrong.Add("to", "not_asked", "此件暂按保密处理，请先解除保密，或办“回避和知悉人员”",
 			"This matter is held for the desk. Lift the hold, or say who is accused.")
 	case len(c.accused) == 0:
@@ -440,14 +441,14 @@ func (b *Matters) nameNext(ctx context.Context, r *domain.Record, unavailable []
 	accused := func(account string) bool { return of.Involves(p, r, account) } // who changed office may be, since
 	able := slices.DeleteFunc(slices.Clone(named), func(account string) bool { return !p.Works(account) || accused(account) })
 	why, handler := "", p.MissingHandler(def, r, of, able)
-	switch late := records.IsOpen(def, r) && r.HighestCard() != ""; {
+	switch late := status.IsOpen(def, r) && r.HighestCard() != ""; {
 	case len(able) == 0:
 		why = "原知悉人员已不在岗或需要回避，系统指定下一人"
-	case records.Held(def, r): // its readers follow the roster
+	case status.Held(def, r): // its readers follow the roster
 		return true, nil
 	case len(unavailable) > 0 && len(of) > 0 && len(able) < policy.MostNamed:
 		why, handler = "知悉人员都已外出，系统增加一人", nil
-	case len(handler) > 0 && !records.IsOpen(def, r):
+	case len(handler) > 0 && !status.IsOpen(def, r):
 		why = "现有知悉人员都无法联系反映人，系统增加一人"
 	case len(handler) > 0:
 		why = "现有知悉人员都不能办理下一步，系统增加一人"

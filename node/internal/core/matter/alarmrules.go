@@ -10,6 +10,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/core/marks"
 	"github.com/fengqiao/fengqiao/node/internal/core/policy"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
+	"github.com/fengqiao/fengqiao/node/internal/core/status"
 	"github.com/fengqiao/fengqiao/node/internal/lib/errs"
 )
 
@@ -42,7 +43,7 @@ type OpenAlarm struct {
 }
 
 // Closed reports whether the alarm's matter is closed.
-func (a OpenAlarm) Closed() bool { return !records.IsOpen(a.Def, a.Matter) }
+func (a OpenAlarm) Closed() bool { return !status.IsOpen(a.Def, a.Matter) }
 
 // Rested returns the time since the alarm was last acknowledged.
 func (a OpenAlarm) Rested() time.Duration {

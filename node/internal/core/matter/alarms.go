@@ -17,6 +17,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/core/marks"
 	"github.com/fengqiao/fengqiao/node/internal/core/policy"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
+	"github.com/fengqiao/fengqiao/node/internal/core/status"
 	"github.com/fengqiao/fengqiao/node/internal/lib/clock"
 	"github.com/fengqiao/fengqiao/node/internal/lib/danger"
 	"github.com/fengqiao/fengqiao/node/internal/lib/errs"
@@ -161,7 +162,7 @@ func (b *Matters) rings(a Alarm) (bool, error) {
 	if known && hushes(def, r, a.Level) {
 		return false, nil
 	}
-	if !known || !domain.Accuses(def, r) || records.Held(def, r) ||
+	if !known || !domain.Accuses(def, r) || status.Held(def, r) ||
 		a.Level == 1 && (records.FromOutside(r) || !domain.Accuses(def, r.Bare())) {
 		return true, nil
 	}
@@ -348,7 +349,7 @@ func (b *Matters) card(ctx context.Context, def *domain.Definition, r *domain.Re
 	}
 	open := map[string]any{domain.InClock: dl.Clock, domain.InRound: dl.Round, domain.InColour: colour}
 	due := fellDue(r, dl, colour)
-	if unit, _ := r.TurnAt(due, r.Custodian); unit != records.Turn(r) {
+	if unit, _ := r.TurnAt(due, r.Custodian); unit != status.Turn(r) {
 		open[domain.InStart] = due
 	}
 	if _, err := b.StepWith(ctx, b.Ledger.SystemCaller(r.Custodian), r.ID, step, "", Input{}, open); err != nil {

@@ -15,6 +15,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/core/lookup"
 	"github.com/fengqiao/fengqiao/node/internal/core/policy"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
+	"github.com/fengqiao/fengqiao/node/internal/core/status"
 	"github.com/fengqiao/fengqiao/node/internal/lib/errs"
 	"github.com/fengqiao/fengqiao/node/internal/lib/seal"
 )
@@ -26,7 +27,7 @@ func (b *Matters) GuardConsent(c policy.Caller, def *domain.Definition, r *domai
 	if err != nil {
 		return err
 	}
-	if records.IsOpen(leadDef, lead) {
+	if status.IsOpen(leadDef, lead) {
 		wrong.Add("step", "still_open", "还没有办结，不能清除", "It is still open and cannot be erased.")
 		return &wrong
 	}

@@ -12,6 +12,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/core/marks"
 	"github.com/fengqiao/fengqiao/node/internal/core/policy"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
+	"github.com/fengqiao/fengqiao/node/internal/core/status"
 	"github.com/fengqiao/fengqiao/node/internal/lib/errs"
 )
 
@@ -36,7 +37,7 @@ var correctable = []domain.Family{domain.FamilyEvent, domain.FamilyMediation, do
 func (b *Matters) Correction(p *policy.Policy, c policy.Caller, def *domain.Definition, r *domain.Record) *domain.Step {
 	id, ok := records.StepOf(def, domain.Amend)
 	_, restates := records.StepOf(def, domain.Restate)
-	if !ok || !restates || !slices.Contains(correctable, def.Family) || records.IsOpen(def, r) || r.Merged() || r.Erased || r.Refused ||
+	if !ok || !restates || !slices.Contains(correctable, def.Family) || status.IsOpen(def, r) || r.Merged() || r.Erased || r.Refused ||
 		!b.Ledger.HoldsSeat(r.Custodian) {
 		return nil
 	}

@@ -7,6 +7,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/core/health"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
+	"github.com/fengqiao/fengqiao/node/internal/core/status"
 	"github.com/fengqiao/fengqiao/node/internal/lib/errs"
 )
 
@@ -35,7 +36,7 @@ func (b *Matters) ErasingHeld(r *domain.Record, c records.Consent) (why domain.T
 	def, lead, err := b.LeadOf(r)
 	switch {
 	case err != nil || c.Agreed == nil:
-	case records.IsOpen(def, lead):
+	case status.IsOpen(def, lead):
 		why = health.Say("它并入的那一件又在办理，办结后才清除", "It is erased once the matter that it was merged into is closed again.")
 	case r.Merged() && !p.HasLevel(domain.LevelEraseMerged):
 		why = health.Say("归并件要等新一级规则启用后才清除，启用时间见“县级联网”页",
@@ -55,10 +56,8 @@ func (b *Matters) ErasingHeld(r *domain.Record, c records.Consent) (why domain.T
 
 // LeadOf returns the matter that a record was merged into, or else the record itself.
 func (b *Matters) LeadOf(r *domain.Record) (def *domain.Definition, lead *domain.Record, err error) {
-	if lead = r; r.Merged() {
-		if lead, err = b.Ledger.Record(r.Parent); err != nil {
-			return nil, nil, err
-		}
+	if lead, err = status.Lead(r, b.Ledger.Record); err != nil {
+		return nil, nil, err
 	}
 	def, known := b.Ledger.Policy.Load().Definition(lead.Definition)
 	if !known {

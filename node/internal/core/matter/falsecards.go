@@ -11,6 +11,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/core/marks"
 	"github.com/fengqiao/fengqiao/node/internal/core/policy"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
+	"github.com/fengqiao/fengqiao/node/internal/core/status"
 	"github.com/fengqiao/fengqiao/node/internal/lib/clock"
 )
 
@@ -75,7 +76,7 @@ func (b *Matters) isFalse(p *policy.Policy, def *domain.Definition, r *domain.Re
 	now, _ := b.Ledger.Clock.Now()
 	everDue := func(calendar *clock.Calendar) bool {
 		for n := 1; n <= len(events); n++ {
-			until := cmp.Or(records.ClosedAt(def, r), now)
+			until := cmp.Or(status.ClosedAt(def, r), now)
 			if n < len(events) {
 				until = events[n].At
 			}
@@ -93,7 +94,7 @@ func (b *Matters) isFalse(p *policy.Policy, def *domain.Definition, r *domain.Re
 	rewound := slices.ContainsFunc(r.Steps, func(e domain.Entry) bool {
 		return (e.Effect == domain.Undo || e.Effect == domain.UnmergeChild) && e.At >= r.IssuesOf(card)[0].At
 	})
-	return !everDue(p.Calendar) && (records.IsOpen(def, r) && !rewound || stale || everDue(p.Calendars.Strictest)), nil
+	return !everDue(p.Calendar) && (status.IsOpen(def, r) && !rewound || stale || everDue(p.Calendars.Strictest)), nil
 }
 
 // redAlarms returns the alarms of a clock's red card: one for each time that the box lifted it, and then the present one.

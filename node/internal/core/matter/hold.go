@@ -3,6 +3,7 @@ package matter
 import (
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
+	"github.com/fengqiao/fengqiao/node/internal/core/status"
 	"github.com/fengqiao/fengqiao/node/internal/lib/errs"
 )
 
@@ -12,7 +13,7 @@ func (t *Turn) guardHold(before, after *domain.Record) error {
 	if before == nil || after.Text("source") != records.SourceSensor {
 		return nil
 	}
-	if def, known := t.Policy().Definition(after.Definition); !known || !records.Held(def, before) || !records.AwaitsDesk(def, after) {
+	if def, known := t.Policy().Definition(after.Definition); !known || !status.Held(def, before) || !status.AwaitsDesk(def, after) {
 		return nil
 	}
 	return errs.Wrong("source", "still_held", "此件由群众反映，暂按保密处理；请先确定是否保密，再更正来源",

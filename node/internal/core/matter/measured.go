@@ -7,6 +7,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/core/policy"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
+	"github.com/fengqiao/fengqiao/node/internal/core/status"
 	"github.com/fengqiao/fengqiao/node/internal/lib/errs"
 )
 
@@ -73,25 +74,27 @@ func sentByDesk(r *domain.Record) bool {
 	return slices.ContainsFunc(records.StandingSteps(r), func(e domain.Entry) bool { return e.Step == "dispatch" })
 }
 
-// judgesOwnWork reports whether a step would let a unit rate, verify or reopen its own work, or drop an event that the desk gave it.
+// judgesOwnWork reports whether a step would let a unit check or rate a result that it has reported, in a matter of any kind,
+// or drop an event that the desk gave it.
 func judgesOwnWork(p *policy.Policy, c policy.Caller, def *domain.Definition, step *domain.Step, r *domain.Record) bool {
-	drops := step.ID == "reject" || step.ID == "file_only" || step.ID == "withdraw"
-	judges := step.Effect == domain.Rate || step.ID == "verify" || step.ID == "reopen"
-	if c = OnOwnWork(p, c, r); def.ID != records.KindEvent || !drops && !judges || !IsMeasured(p, c, def) {
+	if c = OnOwnWork(p, c, r); !IsMeasured(p, c, def) {
 		return false
 	}
-	if drops {
+	if def.ID == records.KindEvent && (step.ID == "reject" || step.ID == "file_only" || step.ID == "withdraw") {
 		return sentByDesk(r)
 	}
-	for _, e := range slices.Backward(records.StandingSteps(r)) {
-		if e.From != e.To && (e.To == "resolved" || e.To == "self_resolved") {
-			unit := records.ActedFor(def, r, e)
-			return slices.ContainsFunc(c.Grants, func(g domain.Grant) bool {
-				return g.Organisation == unit || domain.Within(p, e.Actor.Organisation, g.Organisation)
-			})
-		}
+	decides := status.OutcomeOf(def, step.To) == domain.Positive || status.PhaseOf(def, step.To) == domain.PhaseWorking
+	if step.Effect != domain.Rate && (step.Effect != domain.Move || !decides || !status.IsOpen(def, r)) {
+		return false
 	}
-	return false
+	result, stands := status.ResultOf(def, r)
+	if !stands || !status.AwaitsCheck(def, result.Step.To) {
+		return false
+	}
+	unit := records.ActedFor(def, r, result.Step)
+	return slices.ContainsFunc(c.Grants, func(g domain.Grant) bool {
+		return g.Organisation == unit || domain.Within(p, result.Step.Actor.Organisation, g.Organisation)
+	})
 }
 
 // guardMeasured refuses a step by which a unit would move its own deadline or improve its own figures. r is nil for a new matter.
@@ -102,8 +105,8 @@ func guardMeasured(p *policy.Policy, d *Draft, r *domain.Record) error {
 	const code = "measured_by"
 	if r == nil && d.Def.ID == records.KindEvent && d.Values.Open[domain.FieldRating] != nil ||
 		r != nil && judgesOwnWork(p, d.Caller, d.Def, d.Step, r) {
-		return errs.Wrong("step", code, "本单位承办的事项，不能自己核实、评价或撤销，请留言告诉值班室",
-			"A unit cannot verify, rate or drop its own work. Write to the desk.")
+		return errs.Wrong("step", code, "本单位承办的事项，不能自己核实、复查、评价或撤销，请留言告诉值班室",
+			"A unit cannot check, rate or drop its own work. Write to the desk.")
 	}
 	if r == nil {
 		return nil

@@ -39,7 +39,7 @@ func (b *Matters) otherHalf(c policy.Caller, d *Draft, r *domain.Record) (*Draft
 			return nil, err
 		}
 		return b.half(c, id, domain.MergeFrom,
-			map[string]any{domain.InRecord: d.Record.String(), domain.InClocks: records.MergedClocks(d.Def, r, parent)})
+			map[string]any{domain.InRecord: d.Record.String(), domain.InClocks: policy.MergedClocks(d.Def, r, parent)})
 	case domain.LinkTo: // It has no other half, but people name the other record by its number here too.
 		text := records.Text(d.Values.Open[domain.InRecord])
 		if _, notID := envelope.ParseRecordID(text); notID != nil && text != "" {

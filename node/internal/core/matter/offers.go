@@ -6,6 +6,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/core/policy"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
+	"github.com/fengqiao/fengqiao/node/internal/core/status"
 )
 
 // changesNothing: all that a step would do is to set values that stand already. One that
@@ -24,13 +25,17 @@ func Offers(p *policy.Policy, c policy.Caller, def *domain.Definition, step *dom
 	if idleAtDesk(p, c, def, step, r) || judgesOwnWork(p, c, def, step, r) || ordersAnothersWork(step, r) {
 		return false
 	}
+	if step.Effect == domain.Extend && len(r.Asked) > 0 &&
+		!slices.ContainsFunc(r.Asked, func(a domain.Asked) bool { return policy.MayExtend(c, def, a.Clock) }) {
+		return false
+	}
 	if (step.Effect == domain.CopyTo || step.Effect == domain.AskAssist) && domain.Accuses(def, r) {
 		return false // see guardAccused
 	}
 	if slices.Contains(spreading, step.Effect) && domain.Accuses(def, r) && !domain.Accuses(def, r.Bare()) {
 		return false
 	}
-	if step.ID == records.StepBorrow && (p.Members == nil || !records.InArchive(def, r, p.Members.County)) {
+	if step.ID == records.StepBorrow && (p.Members == nil || !status.InArchive(def, r, p.Members.County)) {
 		return false
 	}
 	if question, _ := p.AskedOf(c, def, r); step.ID == records.StepAdvise && question == nil {

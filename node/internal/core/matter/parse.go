@@ -11,6 +11,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/core/custody"
 	"github.com/fengqiao/fengqiao/node/internal/core/policy"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
+	"github.com/fengqiao/fengqiao/node/internal/core/status"
 )
 
 // parse reads the input of each draft that has not been parsed yet.
@@ -35,7 +36,7 @@ func (b *Matters) parseDraft(d *Draft) error {
 	d.Fields = append(d.Fields, given...)
 	envelope.SortSealed(d.Fields)
 	if (d.Step.Effect == domain.Recall || d.Step.Effect == domain.TakeOver) && policy.IsClosed(p, r.Custodian) {
-		maps.Copy(d.Values.Open, records.ClosureInputs(d.Def, r))
+		maps.Copy(d.Values.Open, status.ClosureInputs(d.Def, r))
 	}
 	if d.Step.Effect == domain.Recall && d.Values.Open[domain.InTo] == nil {
 		d.Values.Open[domain.InTo] = p.AboveTenant(r.Custodian)

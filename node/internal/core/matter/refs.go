@@ -10,6 +10,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/core/lookup"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
+	"github.com/fengqiao/fengqiao/node/internal/core/status"
 	"github.com/fengqiao/fengqiao/node/internal/lib/errs"
 )
 
@@ -51,14 +52,14 @@ func (rd *Reader) unknownEntry(path string, f *domain.Field) {
 // former ones.
 func (rd *Reader) entry(f *domain.Field, id envelope.RecordID) (envelope.RecordID, string, error) {
 	r, err := rd.Box.Ledger.Record(id)
-	for err == nil && r.Merged() {
-		r, err = rd.Box.Ledger.Record(r.Parent)
+	if err == nil {
+		r, err = status.Lead(r, rd.Box.Ledger.Record)
 	}
 	if err != nil {
 		return id, "", err
 	}
 	def, known := rd.P.Definition(r.Definition)
-	if !known || !slices.Contains(rd.P.Offered(f.From), def.ID) || !records.IsOpen(def, r) || r.Erased ||
+	if !known || !slices.Contains(rd.P.Offered(f.From), def.ID) || !status.IsOpen(def, r) || r.Erased ||
 		lookup.See(rd.P, rd.By.Subject, def, r).Sight < domain.SightText {
 		return id, "", errs.ErrNotFound
 	}

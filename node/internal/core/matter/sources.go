@@ -7,6 +7,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/core/policy"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
+	"github.com/fengqiao/fengqiao/node/internal/core/status"
 )
 
 // A call that was converted while a unit had it stays with that unit, which reads it as its team even if the case is restricted.
@@ -18,7 +19,7 @@ func (b *Matters) SourcesAtWork(r *domain.Record) ([]*domain.Record, error) {
 	return slices.DeleteFunc(relatives, func(source *domain.Record) bool {
 		def, known := p.Definition(source.Definition)
 		successor, _ := records.Alongside(source)
-		return !known || successor != r.ID || source.Erased || !records.IsOpen(def, source)
+		return !known || successor != r.ID || source.Erased || !status.IsOpen(def, source)
 	}), err
 }
 

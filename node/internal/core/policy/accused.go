@@ -8,6 +8,7 @@ import (
 	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
+	"github.com/fengqiao/fengqiao/node/internal/core/status"
 )
 
 // Accused are the offices and colleagues whom a matter accuses: codes and
@@ -202,7 +203,7 @@ func (p *Policy) OfferReaches(r *domain.Record, readers []string) bool {
 // Any other offer keeps it from ending, and so does a request for more time or a pause. Somebody must be able to end those too.
 // One from outside that has ended needs a reader who knows its reporter, or who can name one.
 func (p *Policy) MissingHandler(def *domain.Definition, r *domain.Record, of Accused, named []string) []string {
-	ended := !records.IsOpen(def, r)
+	ended := !status.IsOpen(def, r)
 	if len(of) == 0 || len(named) >= MostNamed || ended && !records.FromOutside(r) || p.OfferReaches(r, named) {
 		return nil
 	}

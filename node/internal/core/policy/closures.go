@@ -5,6 +5,7 @@ import (
 
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
+	"github.com/fengqiao/fengqiao/node/internal/core/status"
 	"github.com/fengqiao/fengqiao/node/internal/lib/clock"
 )
 
@@ -83,17 +84,17 @@ func WorkingUnit(p *Policy, code string) string {
 
 // Holder returns who has a matter. A kind without a step for mergers still names the closed unit, whose successor works on it.
 func Holder(p *Policy, def *domain.Definition, r *domain.Record) string {
-	if !IsClosed(p, r.Holder) || !IsMatter(def) || !records.IsOpen(def, r) || domain.Restricted(def, r) {
+	if !IsClosed(p, r.Holder) || !IsMatter(def) || !status.IsOpen(def, r) || domain.Restricted(def, r) {
 		return r.Holder
 	}
 	return WorkingUnit(p, r.Holder)
 }
 
-// Withdrawals is records.Withdrawals, with a merged unit and its successor taken as one.
-func Withdrawals(p *Policy, def *domain.Definition, r *domain.Record) (all []records.Withdrawal) {
-	for _, w := range records.Withdrawals(p, def, r) {
+// Withdrawals is status.Withdrawals, with a merged unit and its successor taken as one.
+func Withdrawals(p *Policy, def *domain.Definition, r *domain.Record) (all []status.Withdrawal) {
+	for _, w := range status.Withdrawals(p, def, r) {
 		if to := WorkingUnit(p, w.Unit); to != w.Unit && w.Step.At >= ClosedAt(p, w.Unit) {
-			if w.Step.Target == to || r.Holder == to && records.IsOpen(def, r) || domain.IsOffice(p, w.Step.Actor, to) {
+			if w.Step.Target == to || r.Holder == to && status.IsOpen(def, r) || domain.IsOffice(p, w.Step.Actor, to) {
 				continue
 			}
 			if !domain.Restricted(def, r) {

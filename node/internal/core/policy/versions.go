@@ -3,6 +3,7 @@ package policy
 import (
 	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/node/domain"
+	"github.com/fengqiao/fengqiao/node/internal/core/status"
 )
 
 // OfficeOf is for whom a person corrects a matter.
@@ -37,18 +38,13 @@ func (p *Policy) NewerSteps(
 	}
 	for i := range now.Steps {
 		step := &now.Steps[i]
-		opensAgain := closedIn(now, r.State) && step.Effect == domain.Move && step.To != "" && !closedIn(now, step.To)
+		opensAgain := status.PhaseOf(now, r.State).Final() && step.Effect == domain.Move && step.To != "" && !status.PhaseOf(now, step.To).Final()
 		reaches := opensAgain || step.ID == stepSetTopic || step.ID == StepReplaceLink
 		if _, old := def.Step(step.ID); !old && reaches && domain.StepFits(now, step, r) {
 			steps = append(steps, step)
 		}
 	}
 	return now, ref, steps
-}
-
-func closedIn(def *domain.Definition, state string) bool {
-	s, ok := def.State(state)
-	return ok && s.Closed
 }
 
 // StepOn finds a step of a record, with the version of its kind that has it.

@@ -10,6 +10,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/core/marks"
 	"github.com/fengqiao/fengqiao/node/internal/core/policy"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
+	"github.com/fengqiao/fengqiao/node/internal/core/status"
 )
 
 // Access is what somebody may learn of a report, as far as they see the matter at all.
@@ -54,7 +55,7 @@ func (b *Rules) accessTo(c policy.Caller, r *domain.Record) (a Access) {
 			c = c.OffShift()
 		}
 		a.Words = slices.ContainsFunc(c.Grants, func(g domain.Grant) bool { return isDesk(g.Role, r) || sawItself(p, g, r) })
-		a.Contact = slices.ContainsFunc(contactsGiven(p, c, r), func(*domain.Entry) bool { return records.IsOpen(def, r) })
+		a.Contact = slices.ContainsFunc(contactsGiven(p, c, r), func(*domain.Entry) bool { return status.IsOpen(def, r) })
 		a.RingBack = c.OnShift()
 	}
 	emergency := b.emergencyOf(p, c, r, a.Mentioned)
@@ -211,7 +212,7 @@ func contactsGiven(p *policy.Policy, c policy.Caller, r *domain.Record) (given [
 // keptFromUpgrade reports whether the caller's unit still works on a matter whose reporter and words it got from an earlier release.
 // That release gave them with every call, and with a report from outside when the desk released them.
 func (b *Rules) keptFromUpgrade(p *policy.Policy, c policy.Caller, def *domain.Definition, r *domain.Record) bool {
-	if r.CreatedAt >= b.upgradedAt || !records.IsOpen(def, r) {
+	if r.CreatedAt >= b.upgradedAt || !status.IsOpen(def, r) {
 		return false
 	}
 	if records.FromOutside(firstReport(r)) {
@@ -233,15 +234,12 @@ func (b *Rules) emergencyOf(p *policy.Policy, c policy.Caller, r *domain.Record,
 	if c.Responds {
 		return r
 	}
-	if r.Merged() {
-		parent, err := b.ledger.Record(r.Parent)
-		if err != nil {
-			return nil
-		}
-		r = parent
+	r, err := status.Lead(r, b.ledger.Record)
+	if err != nil {
+		return nil
 	}
 	def, known := p.Definition(r.Definition)
-	if !known || !records.IsOpen(def, r) {
+	if !known || !status.IsOpen(def, r) {
 		return nil
 	}
 	urgent := false

@@ -8,6 +8,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/core/policy"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
+	"github.com/fengqiao/fengqiao/node/internal/core/status"
 	"github.com/fengqiao/fengqiao/node/internal/lib/errs"
 )
 
@@ -32,13 +33,13 @@ func (b *Rules) Bars(user envelope.RecordID, g domain.Grant, def *domain.Definit
 	if how == nobody || wasSent(p, r, envelope.Actor{User: user, Organisation: g.Organisation, Role: g.Role}) {
 		return false
 	}
-	return how >= address || !isDesk(g.Role, r) || !records.Runs(def, r) && !b.cries(r)
+	return how >= address || !isDesk(g.Role, r) || !status.Runs(def, r) && !b.cries(r)
 }
 
 // IsDiscreet reports whether a report stays off the screens that anybody may see, because it mentions somebody. No emergency does.
 // In doubt it stays off.
 func (b *Rules) IsDiscreet(def *domain.Definition, r *domain.Record) bool {
-	if !IsReport(r) || records.Runs(def, r) {
+	if !IsReport(r) || status.Runs(def, r) {
 		return false
 	}
 	t, err := b.reportText(r)

@@ -12,6 +12,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/core/marks"
 	"github.com/fengqiao/fengqiao/node/internal/core/policy"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
+	"github.com/fengqiao/fengqiao/node/internal/core/status"
 	"github.com/fengqiao/fengqiao/node/internal/lib/danger"
 	"github.com/fengqiao/fengqiao/node/internal/lib/errs"
 	"github.com/fengqiao/fengqiao/node/internal/lib/seal"
@@ -88,7 +89,7 @@ func (rd reading) title(w Wording) (string, error) {
 		return w.Text.FirstLine().Cut(longestTitle).String(), nil
 	}
 	subject, err := rd.Subject(rd.def, rd.r, rd.c.Lang)
-	if records.IsOpen(rd.def, rd.r) {
+	if status.IsOpen(rd.def, rd.r) {
 		subject += rd.say("（待值班室转述）", " (not worded yet)")
 	}
 	return subject, err
@@ -284,7 +285,7 @@ func (b *Rules) StoryInResponse(
 	if a.ReadsWords() || e == nil || marks.Of(*e) != marks.FactsCarried {
 		return text, nil
 	}
-	a.Emergency = records.IsOpen(def, response)
+	a.Emergency = status.IsOpen(def, response)
 	if place, has := response.SealedAt(FieldPlace, seal.Full); has && !report.Has(FieldPlace) {
 		report = report.Clone() // The response says where it is.
 		report.Sealed = append(report.Sealed, place)

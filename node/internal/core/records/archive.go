@@ -1,7 +1,6 @@
 package records
 
 import (
-	"slices"
 	"time"
 
 	"github.com/fengqiao/fengqiao/node/domain"
@@ -17,40 +16,6 @@ const StepBorrow = "borrow"
 // ArchiveInUse is the state of the county's record about its archive while it keeps
 // one.
 const ArchiveInUse = "active"
-
-// Filed reports whether a case is one for the archive.
-func Filed(def *domain.Definition, r *domain.Record) bool {
-	state, known := def.State(r.State)
-	return known && state.Closed && def.Family == domain.FamilyMediation && !r.Merged() && !r.Erased && (def.Level < 4 || !Void(r)) &&
-		!domain.Restricted(def, r)
-}
-
-// InArchive reports whether a tenant was given the content of a filed case.
-func InArchive(def *domain.Definition, r *domain.Record, tenant string) bool {
-	return r.Custodian != tenant && Filed(def, r) && slices.ContainsFunc(r.Appended, func(e domain.Entry) bool {
-		return e.Effect == domain.GrantContent && e.Target == tenant
-	})
-}
-
-// ArchiveTerms are those by which the archive of a tenant finds a case.
-func ArchiveTerms(def *domain.Definition, r *domain.Record, tenant string) []string {
-	if !InArchive(def, r, tenant) {
-		return nil
-	}
-	return []string{archiveTerm(r.Custodian)}
-}
-
-// ArchiveScope is the filter of the cases that tenants gave to the archive.
-func ArchiveScope(custodians []string) domain.Scope {
-	terms := make([]string, len(custodians))
-	for i, c := range custodians {
-		terms[i] = archiveTerm(c)
-	}
-	return domain.Scope{{terms}}
-}
-
-// archiveTerm is none that domain.ScopeTerms gives.
-func archiveTerm(custodian string) string { return "archive:" + custodian }
 
 // KindDigest is the de-identified form of a filed case, which the mediators of the whole county search.
 const KindDigest = "case_digest"

@@ -52,15 +52,3 @@ func NamesCaller(r *domain.Record) bool {
 	return r.Has("reporter_name") || r.Has("reporter_phone") ||
 		r.Erased && slices.ContainsFunc(r.Steps[0].Changed, func(path string) bool { return strings.HasPrefix(path, "reporter_") })
 }
-
-// Mediates reports whether a case was accepted for mediation.
-func Mediates(def *domain.Definition, r *domain.Record) bool {
-	return def.Family == domain.FamilyMediation &&
-		slices.ContainsFunc(StandingSteps(r), func(e domain.Entry) bool { return TakesUp(def, r, e.Effect, e.To) })
-}
-
-// TakesUp reports whether a step to a state begins the work on a matter, unlike one that rejects or withdraws it.
-func TakesUp(def *domain.Definition, r *domain.Record, effect domain.Effect, to string) bool {
-	state, known := def.State(to)
-	return known && effect == domain.Move && state.Tone == "active" && len(r.Steps) > 0 && to != r.Steps[0].To
-}

@@ -58,7 +58,6 @@ func Dated(r *domain.Record, at int64) int64 {
 // began under a dead clock stands still until it is dated. The box cannot do that for a matter whose
 // number is not due yet, so there it takes a person's next step.
 func WithDatedClocks(def *domain.Definition, r *domain.Record) *domain.Record {
-	r = WithSourceClocks(def, r)
 	if !slices.ContainsFunc(r.Steps, func(e domain.Entry) bool { return dates(e) || dead(e) }) {
 		return r
 	}

@@ -15,47 +15,6 @@ const (
 // ReasonMistake is the reason to withdraw a matter that should not have been registered.
 const ReasonMistake = "mistake"
 
-// ending returns the last step that changed a matter's state, without those that only close or file it.
-func ending(r *domain.Record) domain.Entry {
-	for _, e := range slices.Backward(StandingSteps(r)) {
-		if e.To != "" && e.To != e.From && e.To != "closed" && e.To != "archived" {
-			return e
-		}
-	}
-	return domain.Entry{}
-}
-
-// SaysMistake reports whether a step ended its matter as a mistake. A kind without a step for that has it as a reason to withdraw.
-func SaysMistake(e domain.Entry) bool {
-	return e.To == StateCancelled || e.To == "withdrawn" && e.Inputs["reason"] == ReasonMistake
-}
-
-// WasMediated reports whether a meeting or an agreement of a case is on record. Such a case is no mistake, whatever its ending says.
-func WasMediated(r *domain.Record) bool { return r.Has("agreed_on") || len(r.Items("sessions")) > 0 }
-
-// Mistaken reports whether a case, a petition or an application for legal aid should never have been opened. It counts nowhere.
-func Mistaken(r *domain.Record) bool {
-	if r.Definition.ID != KindMediation && r.Definition.ID != "legal_aid" {
-		return r.Definition.ID == KindPetition && ending(r).To == StateCancelled
-	}
-	source, _ := Origin(r)
-	return r.Merged() && r.Parent == source || SaysMistake(ending(r)) && !WasMediated(r)
-}
-
-// Returned returns the step that gave a matter back to whoever referred it. Its note is written for them.
-func Returned(r *domain.Record) (domain.Entry, bool) {
-	if r.Definition.ID != KindMediation && !Mistaken(r) {
-		return domain.Entry{}, false
-	}
-	e := ending(r)
-	return e, e.To == StateSentBack || e.To == "rejected" || SaysMistake(e) && !WasMediated(r)
-}
-
-// Void reports whether a matter is a mistake or was sent back, so that it is no case for reports and archives.
-func Void(r *domain.Record) bool {
-	return r.Definition.ID == KindMediation && r.State == StateSentBack || Mistaken(r)
-}
-
 // Referrers returns the account and the office that registered a case for others to mediate. A converted case has its source instead.
 func Referrers(r *domain.Record) []string {
 	by := r.Author()
@@ -79,9 +38,4 @@ func RunThrough(def *domain.Definition, r *domain.Record, step string) []domain.
 	return slices.DeleteFunc(slices.Clone(def.Clocks), func(c domain.Clock) bool {
 		return !c.HasRules() || slices.Contains(c.PausedBy, step) || !r.ClockRunning(c.ID) || NeedsNoPeriod(r, c.ID)
 	})
-}
-
-// AwaitsOutcome reports whether a case in a state has yet to be settled or given up.
-func AwaitsOutcome(state string) bool {
-	return slices.Contains([]string{"registered", "accepted", "assigned", "mediating", "suspended"}, state)
 }

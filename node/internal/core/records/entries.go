@@ -49,29 +49,6 @@ const StepStopErasing = "erase_stop"
 // Consent is who wants a record erased; agreed is nil while one alone does.
 type Consent struct{ Asked, Agreed *domain.Entry }
 
-// Wishes lists what was said about erasing a record since it was open the last
-// time, but for what somebody stopped, in order of time.
-func Wishes(def *domain.Definition, r *domain.Record) []domain.Entry {
-	if r.Erased || IsOpen(def, r) {
-		return nil
-	}
-	since, stopped := ClosedAt(def, r), map[any]bool{}
-	said := slices.DeleteFunc(
-		slices.Concat(r.Appended, r.Steps),
-		func(e domain.Entry) bool { return marks.SaysOfErasing(&e) == "" || e.At < since },
-	)
-	for i := range said {
-		if marks.SaysOfErasing(&said[i]) == marks.ErasingStopped {
-			stopped[said[i].Inputs["offer"]] = true
-		}
-	}
-	said = slices.DeleteFunc(said, func(e domain.Entry) bool {
-		return marks.SaysOfErasing(&e) == marks.ErasingStopped || stopped[domain.OpText(e.Op)] || stopped[e.Inputs["offer"]]
-	})
-	slices.SortStableFunc(said, func(a, b domain.Entry) int { return cmp.Compare(a.At, b.At) })
-	return said
-}
-
 // AgreedBy reports whether a second person agrees to what was asked.
 func (c Consent) AgreedBy(e *domain.Entry) bool {
 	return e.Inputs["offer"] == domain.OpText(c.Asked.Op) && e.Actor.User != c.Asked.Actor.User
@@ -81,11 +58,6 @@ const (
 	StepHandOver = "hand_over"
 	StepTakeOver = "take_over"
 )
-
-// Runs: somebody may die or lose their tenant while nobody looks after it.
-func Runs(def *domain.Definition, r *domain.Record) bool {
-	return IsOpen(def, r) && (def.ID == KindIncident || IsEmergency(r))
-}
 
 // LastStep is the newest entry of a step, a zero one where it was never taken.
 func LastStep(r *domain.Record, step string) domain.Entry {

@@ -65,25 +65,6 @@ func At(prefix []byte, when int64, id envelope.RecordID) []byte {
 
 func DayOf(ms int64) string { return time.UnixMilli(ms).In(Local).Format("20060102") }
 
-// ClosedAt is when the record last came into a closed state, 0 while open
-// or when an import brought it closed.
-func ClosedAt(def *domain.Definition, r *domain.Record) int64 {
-	state, ok := def.State(r.State)
-	if !ok || !state.Closed {
-		return 0
-	}
-	for i := len(r.Steps) - 1; i >= 0; i-- {
-		from, known := def.State(r.Steps[i].From)
-		if !known && r.Import != "" {
-			return 0
-		}
-		if !known || !from.Closed {
-			return r.Steps[i].At
-		}
-	}
-	return 0
-}
-
 // PathsOf expands group patterns such as parties/*/phone.
 func PathsOf(r *domain.Record, patterns []string) []string {
 	var out []string

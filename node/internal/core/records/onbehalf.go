@@ -9,6 +9,9 @@ import (
 // StepTakeBack is the step by which the desk takes a dispatched matter away from its unit.
 const StepTakeBack = domain.StepTakeBack
 
+// StepReturn is the step by which a unit gives a matter back.
+const StepReturn = "return"
+
 // unitSteps are a unit's own reports, which the desk records when the unit works by telephone. The titles are those of the desk's buttons.
 var unitSteps = map[string]domain.Text{
 	StepSign:   {ZH: "代签收", EN: "Sign for the unit"},
@@ -39,4 +42,12 @@ func ActedFor(def *domain.Definition, r *domain.Record, e domain.Entry) string {
 		break
 	}
 	return ""
+}
+
+// HandedTo returns the organisation that holds a matter through a step, or "" if the step did not move it.
+func HandedTo(e domain.Entry) string {
+	if e.Effect == domain.AskAssist || e.Effect == domain.OfferTo {
+		return ""
+	}
+	return e.Target
 }

@@ -75,28 +75,6 @@ func bySensor(r *domain.Record) bool {
 	})
 }
 
-// Held reports whether the box restricted a matter in its first write and the desk has not decided yet.
-func Held(def *domain.Definition, r *domain.Record) bool {
-	// A stored index lists held matters, so the source counts as it stands.
-	return r.Text("source") != SourceSensor && AwaitsDesk(def, r)
-}
-
-// AwaitsDesk is Held, also for a matter whose source was corrected to a sensor.
-func AwaitsDesk(def *domain.Definition, r *domain.Record) bool {
-	if r = r.Bare(); !domain.Restricted(def, r) || !FromOutside(r) && !marks.Has(r.Steps, marks.Held) || !IsOpen(def, r) || r.Erased {
-		return false
-	}
-	decided := slices.ContainsFunc(r.Steps[1:], func(e domain.Entry) bool {
-		return slices.ContainsFunc(e.Changed, func(path string) bool {
-			return (path == FieldRestricted || path == "class") && e.Was[path] != r.Open[path]
-		})
-	})
-	if domain.Accuses(def, r) {
-		return !decided && !r.Has(domain.FieldAccused)
-	}
-	return !decided && r.State == r.Steps[0].To
-}
-
 // StandingSteps returns the steps of a record without those that were taken back. The caller must not change them,
 // because they are usually the record's own.
 func StandingSteps(r *domain.Record) []domain.Entry {

@@ -1,8 +1,6 @@
 package records
 
 import (
-	"slices"
-
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/core/marks"
 )
@@ -14,18 +12,4 @@ func HandlersBefore(e domain.Entry) []string {
 	}
 	before, _ := e.Was[domain.FieldAssigned].([]string)
 	return before
-}
-
-// Mediators returns those who brought a case to its outcome, whoever it was handed over to afterwards.
-func Mediators(r *domain.Record) []string {
-	people := r.List(domain.FieldAssigned)
-	for _, e := range slices.Backward(StandingSteps(r)) {
-		if AwaitsOutcome(e.To) {
-			break
-		}
-		if before := HandlersBefore(e); before != nil {
-			people = before
-		}
-	}
-	return people
 }

@@ -1,10 +1,7 @@
 package records
 
 import (
-	"slices"
-
 	"github.com/fengqiao/fengqiao/node/domain"
-	"github.com/fengqiao/fengqiao/node/internal/core/marks"
 	"github.com/fengqiao/fengqiao/node/internal/lib/clock"
 )
 
@@ -22,25 +19,4 @@ func AnswerDue(calendar *clock.Calendar, e domain.Entry) int64 {
 	profiles := map[string]clock.Profile{"": {Rules: map[string]clock.Rule{"default": {Limit: limit}}}}
 	deadline, _ := clock.Due([]clock.Event{{Kind: clock.Start, At: e.At}}, calendar, profiles)
 	return deadline.Due
-}
-
-// UnansweredCards returns the cards that still demand an answer, oldest first. A result answers them too, and a lifted card needs none.
-func UnansweredCards(def *domain.Definition, r *domain.Record) (cards []domain.Entry) {
-	if !slices.ContainsFunc(r.Appended, DemandsAnswer) || !IsOpen(def, r) || r.Erased {
-		return nil
-	}
-	result, ended := ResultOf(def, r)
-	for _, e := range AllEntries(r) {
-		switch {
-		case DemandsAnswer(e):
-			cards = append(cards, e)
-		case marks.Of(e) == marks.CardAnswered, ended && e.Op == result.Step.Op:
-			cards = nil
-		case e.Effect == domain.LiftCard:
-			cards = slices.DeleteFunc(cards, func(card domain.Entry) bool {
-				return Text(card.Inputs["clock"]) == Text(e.Inputs["clock"]) && Text(card.Inputs["colour"]) == Text(e.Inputs["colour"])
-			})
-		}
-	}
-	return cards
 }

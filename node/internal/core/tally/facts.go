@@ -6,7 +6,6 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/core/agreements"
 	"github.com/fengqiao/fengqiao/node/internal/core/figure"
@@ -15,6 +14,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/core/matter"
 	"github.com/fengqiao/fengqiao/node/internal/core/policy"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
+	"github.com/fengqiao/fengqiao/node/internal/core/status"
 	"github.com/fengqiao/fengqiao/node/internal/lib/clock"
 	"github.com/fengqiao/fengqiao/node/internal/lib/errs"
 	"github.com/fengqiao/fengqiao/node/internal/lib/report"
@@ -52,25 +52,21 @@ func (t *Tally) Facts(c *figure.Catalogue, r *domain.Record) (figure.Facts, erro
 
 // sharedResults returns the results that the reporter of a merged matter has rated. They are older than the rating,
 // so no later step on the other matter changes the marks.
-func (t *Tally) sharedResults(p *policy.Policy, r *domain.Record) ([]records.Result, error) {
+func (t *Tally) sharedResults(p *policy.Policy, r *domain.Record) ([]status.Result, error) {
 	if !r.Merged() || !marks.Has(r.Appended, marks.Rated) {
 		return nil, nil
 	}
-	for seen := map[envelope.RecordID]bool{}; r.Merged() && !seen[r.ID]; {
-		seen[r.ID] = true
-		parent, err := t.box.Ledger.Record(r.Parent)
-		if errors.Is(err, errs.ErrNotFound) {
-			return nil, nil
-		} else if err != nil {
-			return nil, err
-		}
-		r = parent
+	r, err := status.Lead(r, t.box.Ledger.Record)
+	if errors.Is(err, errs.ErrNotFound) {
+		return nil, nil
+	} else if err != nil {
+		return nil, err
 	}
 	def, known := p.Definition(r.Definition)
 	if !known || domain.Accuses(def, r) {
 		return nil, nil
 	}
-	results, _ := records.Results(def, r)
+	results, _ := status.Results(def, r)
 	return results, nil
 }
 
@@ -89,7 +85,7 @@ func (t *Tally) addRounds(p *policy.Policy, m *figure.Matter, c *domain.Clock) e
 	}
 	taken := takenAt(m.Record, events)
 	for n := 1; n <= len(events); n++ {
-		next := clock.Event{Kind: clock.Start, At: records.ClosedAt(m.Def, m.Record)}
+		next := clock.Event{Kind: clock.Start, At: status.ClosedAt(m.Def, m.Record)}
 		if n < len(events) {
 			next = taken[n]
 		} else if slices.Contains(c.Continues, m.State) { // It may outlast the matter.
@@ -103,7 +99,7 @@ func (t *Tally) addRounds(p *policy.Policy, m *figure.Matter, c *domain.Clock) e
 		if !ok || d.Due == 0 || ended == 0 && !d.Runs() && d.PausedSince <= d.Due {
 			continue
 		}
-		if ended == 0 && d.Runs() && records.IsOpen(m.Def, m.Record) {
+		if ended == 0 && d.Runs() && status.IsOpen(m.Def, m.Record) {
 			m.Due = min(cmp.Or(m.Due, d.Due), d.Due)
 		}
 		// An extension or a merge meets no deadline, and does not undo one that was missed.
@@ -148,7 +144,7 @@ func countedBefore(events []clock.Event, d clock.Deadline) bool {
 func (t *Tally) Cases(r *domain.Record) ([]report.Case, error) {
 	p := t.box.Ledger.Policy.Load()
 	def, known := p.Definition(r.Definition)
-	if !known || def.ID != records.KindMediation || records.Void(r) {
+	if !known || def.ID != records.KindMediation || status.Void(r) {
 		return nil, nil
 	}
 	events, err := policy.ClockEvents(def, r, "mediate")

@@ -14,6 +14,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/core/matter"
 	"github.com/fengqiao/fengqiao/node/internal/core/policy"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
+	"github.com/fengqiao/fengqiao/node/internal/core/status"
 )
 
 // actions lists the steps that the viewer's roles have on the record. A
@@ -175,8 +176,8 @@ func (v *Viewer) asked(r *domain.Record, request domain.Asked) bool {
 
 // excludedByOffer reports whether the fold refuses a step while the matter is offered to another tenant.
 func excludedByOffer(def *domain.Definition, step *domain.Step) bool {
-	to, moves := def.State(step.To)
-	return step.Effect == domain.OfferTo || step.Effect == domain.MergeInto || step.Effect == domain.Move && moves && to.Closed
+	closes := step.Effect == domain.Move && status.PhaseOf(def, step.To).Final()
+	return closes || step.Effect == domain.OfferTo || step.Effect == domain.MergeInto
 }
 
 // keepsMerged says why a merge cannot be undone, or returns "". Undoing it also takes a step on the other matter.

@@ -8,6 +8,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/core/lookup"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
+	"github.com/fengqiao/fengqiao/node/internal/core/status"
 )
 
 // mostAddressed is how many words of others stand above a matter, the newest first.
@@ -35,7 +36,7 @@ func (v *Viewer) addressed(f lookup.Found, timeline []api.TimelineEntry) (out []
 	if !v.Mine(r) {
 		return v.brought(r, timeline), nil
 	}
-	if !records.IsOpen(f.Def, r) || v.sharedWork(r) {
+	if !status.IsOpen(f.Def, r) || v.sharedWork(r) {
 		return nil, nil
 	}
 	own := OwnOrganisations(v.Caller)

@@ -13,6 +13,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/core/matter"
 	"github.com/fengqiao/fengqiao/node/internal/core/policy"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
+	"github.com/fengqiao/fengqiao/node/internal/core/status"
 )
 
 // The county urges its townships, shows them cards and instructs them. Each rings
@@ -47,7 +48,7 @@ func answered(p *policy.Policy, r *domain.Record, ask domain.Entry) bool {
 
 // unanswered are those of each tenant that wait for an answer, the newest of one.
 func (v *Viewer) unanswered(f lookup.Found) (out []api.Pressed, err error) {
-	if !records.IsOpen(f.Def, f.Record) ||
+	if !status.IsOpen(f.Def, f.Record) ||
 		!slices.ContainsFunc(v.Caller.Grants, func(g domain.Grant) bool {
 			return v.Policy.TenantOf(g.Organisation) == f.Record.Custodian
 		}) {

@@ -13,6 +13,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/core/ledger"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
 	"github.com/fengqiao/fengqiao/node/internal/core/released"
+	"github.com/fengqiao/fengqiao/node/internal/core/status"
 	"github.com/fengqiao/fengqiao/node/internal/lib/deidentify"
 	"github.com/fengqiao/fengqiao/node/internal/lib/seal"
 )
@@ -36,7 +37,7 @@ func (v *Viewer) IsArchivist() bool {
 
 // Lends reports whether the caller may borrow a case: it is in the archive, and its township is still in the county.
 func (v *Viewer) Lends(def *domain.Definition, r *domain.Record) bool {
-	return v.IsArchivist() && records.InArchive(def, r, v.Policy.Members.County) && slices.Contains(v.Policy.MemberTenants(), r.Custodian)
+	return v.IsArchivist() && status.InArchive(def, r, v.Policy.Members.County) && slices.Contains(v.Policy.MemberTenants(), r.Custodian)
 }
 
 // Digest is the story of a case as it is proposed for the archive. Known people, places and numbers are replaced for certain,

@@ -11,6 +11,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/core/matter"
 	"github.com/fengqiao/fengqiao/node/internal/core/policy"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
+	"github.com/fengqiao/fengqiao/node/internal/core/status"
 	"github.com/fengqiao/fengqiao/node/internal/lib/clock"
 )
 
@@ -37,7 +38,7 @@ func (v *Viewer) cardTitle(def *domain.Definition, colour, clockID string) strin
 func (v *Viewer) card(def *domain.Definition, r *domain.Record) string {
 	return domain.HighestOf(slices.DeleteFunc(r.CardsInForce(), func(c domain.Card) bool {
 		above := func(own string) bool { return domain.Within(v.Policy, c.Against, own) }
-		passedOn := c.Against != records.Turn(r) && v.Mine(r)
+		passedOn := c.Against != status.Turn(r) && v.Mine(r)
 		ofDesk := c.Against == r.Custodian && matter.IsMeasured(v.Policy, v.Caller, def)
 		return (passedOn || ofDesk) && !v.Policy.Runs(v.Caller, v.Policy.TenantOf(c.Against)) &&
 			!slices.ContainsFunc(OwnOrganisations(v.Caller), above)
@@ -61,7 +62,8 @@ func (v *Viewer) askExtension(def *domain.Definition, step *domain.Step, r *doma
 		c, _ := def.Clock(d.Clock)
 		at := slices.IndexFunc(r.Asked, func(x domain.Asked) bool { return x.Kind == domain.AskExtension && x.Clock == c.ID })
 		switch grants := step.Effect == domain.Extend; {
-		case grants && at < 0, !grants && (!r.ClockRunning(c.ID) || r.Extended(c.ID) >= c.Extensions):
+		case grants && (at < 0 || !policy.MayExtend(v.Caller, def, c.ID)):
+		case !grants && (!r.ClockRunning(c.ID) || policy.WithKeptExtensions(r).Extended(c.ID) >= c.Extensions):
 		case !grants && at >= 0:
 			none = v.Say("已有延期申请，等待审批", "A request for more time awaits its decision.")
 		case grants && v.asked(r, r.Asked[at]):

@@ -9,6 +9,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/api"
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
+	"github.com/fengqiao/fengqiao/node/internal/core/status"
 )
 
 // MayAddCall: somebody still works on the matter, and the viewer adds to it.
@@ -18,7 +19,7 @@ func (v *Viewer) MayAddCall(def *domain.Definition, r *domain.Record) bool {
 			return false
 		}
 	}
-	return records.IsOpen(def, r)
+	return status.IsOpen(def, r)
 }
 
 // Addable names the matters with which a call can be entered.

@@ -9,6 +9,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/core/lookup"
 	"github.com/fengqiao/fengqiao/node/internal/core/marks"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
+	"github.com/fengqiao/fengqiao/node/internal/core/status"
 	"github.com/fengqiao/fengqiao/node/internal/lib/seal"
 )
 
@@ -32,7 +33,7 @@ func (v Viewer) Conversation(id envelope.RecordID) (lookup.Found, api.Record, er
 // or they run the desk that answers for it.
 func (v *Viewer) holds(f lookup.Found) bool {
 	r := f.Record
-	return f.Sight >= domain.SightTeam && records.IsOpen(f.Def, r) && (v.Mine(r) || v.Helps(r) || v.Policy.Runs(v.Caller, r.Custodian))
+	return f.Sight >= domain.SightTeam && status.IsOpen(f.Def, r) && (v.Mine(r) || v.Helps(r) || v.Policy.Runs(v.Caller, r.Custodian))
 }
 
 // tellHistory adds to a timeline of all entries what each step set, which steps were taken back, and what the viewer may withdraw.

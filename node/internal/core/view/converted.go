@@ -7,6 +7,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/core/lookup"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
+	"github.com/fengqiao/fengqiao/node/internal/core/status"
 	"github.com/fengqiao/fengqiao/node/internal/lib/errs"
 )
 
@@ -28,7 +29,7 @@ func (v *Viewer) titleOfSource(f lookup.Found) (string, error) {
 
 // returnedToViewer reports whether an entry gave a case back to the viewer or their desk, who may then read why.
 func (v *Viewer) returnedToViewer(f lookup.Found, e domain.Entry) bool {
-	back, returned := records.Returned(f.Record)
+	back, returned := status.Returned(f.Record)
 	if !returned || back.Op != e.Op || domain.Restricted(f.Def, f.Record) || len(records.Referrers(f.Record)) == 0 {
 		return false
 	}

@@ -8,13 +8,13 @@ import (
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/core/audit"
 	"github.com/fengqiao/fengqiao/node/internal/core/lookup"
-	"github.com/fengqiao/fengqiao/node/internal/core/records"
+	"github.com/fengqiao/fengqiao/node/internal/core/status"
 )
 
 // annotateExposure warns those who handle an accusation that somebody whom it accuses opened the complaint before it was restricted.
 func annotateExposure(v *Viewer, f lookup.Found, out *api.Record) error {
 	r := f.Record
-	if f.Sight < domain.SightTeam || !domain.Accuses(f.Def, r.Bare()) || !records.IsOpen(f.Def, r) {
+	if f.Sight < domain.SightTeam || !domain.Accuses(f.Def, r.Bare()) || !status.IsOpen(f.Def, r) {
 		return nil
 	}
 	accused, err := v.Box.Lookup.AccusedOf(r)

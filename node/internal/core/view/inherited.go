@@ -9,6 +9,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/core/lookup"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
+	"github.com/fengqiao/fengqiao/node/internal/core/status"
 	"github.com/fengqiao/fengqiao/node/internal/lib/errs"
 )
 
@@ -30,7 +31,7 @@ func annotateProtection(v *Viewer, f lookup.Found, out *api.Record) error {
 		def, known := v.Policy.Definition(r.Definition)
 		switch {
 		case !known || r.Erased || domain.ProtectionOf(r).Cause == nil:
-		case records.IsOpen(def, r):
+		case status.IsOpen(def, r):
 			out.Notes = append(out.Notes, v.reachNote(def, r))
 		default:
 			closed = append(closed, v.kindAndNumber(r))
@@ -101,7 +102,7 @@ func (v *Viewer) inheritedNote(r *domain.Record, inherited domain.Protection) ap
 // shutOutHelpers names the units whose help a matter waits for, although the accusation that it inherits lets nobody there read it.
 // A gate sees only the matter's own fields, so it goes on waiting for them until the matter itself says that it is an accusation.
 func (v *Viewer) shutOutHelpers(f lookup.Found, inherited domain.Protection) []api.RecordNote {
-	if !inherited.Accuses || domain.Accuses(f.Def, f.Record.Bare()) || !records.IsOpen(f.Def, f.Record) {
+	if !inherited.Accuses || domain.Accuses(f.Def, f.Record.Bare()) || !status.IsOpen(f.Def, f.Record) {
 		return nil
 	}
 	var units []string

@@ -11,6 +11,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/core/lookup"
 	"github.com/fengqiao/fengqiao/node/internal/core/policy"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
+	"github.com/fengqiao/fengqiao/node/internal/core/status"
 	"github.com/fengqiao/fengqiao/node/internal/lib/errs"
 )
 
@@ -78,7 +79,7 @@ func (v *Viewer) nameOf(r *domain.Record) string {
 // unreached names those to whom an open matter went and where nobody attends, with the telephone.
 func (v *Viewer) unreached(f lookup.Found) (out []api.Unreached) {
 	sent := records.Addressees(f.Record)
-	if len(sent) == 0 || !records.IsOpen(f.Def, f.Record) || domain.IsResponse(f.Def) && !v.Policy.Runs(v.Caller, f.Record.Custodian) {
+	if len(sent) == 0 || !status.IsOpen(f.Def, f.Record) || domain.IsResponse(f.Def) && !v.Policy.Runs(v.Caller, f.Record.Custodian) {
 		return nil // a unit that was sent has its own task to think of
 	}
 	occupied := v.Policy.Occupied(f.Def.Family)

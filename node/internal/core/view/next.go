@@ -8,6 +8,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/core/matter"
 	"github.com/fengqiao/fengqiao/node/internal/core/policy"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
+	"github.com/fengqiao/fengqiao/node/internal/core/status"
 )
 
 // next is what most would do next with a record: take over what is offered,
@@ -87,9 +88,9 @@ func distance(def *domain.Definition, step *domain.Step, here int) (n int, ahead
 		return 0, false
 	}
 	to := slices.IndexFunc(def.States, func(s domain.State) bool { return s.ID == step.To })
-	from := def.States[here]
-	settles := def.States[to].Tone == "active" || def.States[to].Tone == "good"
-	files := (from.Closed || from.Tone == "good") && def.States[to].Tone == "neutral"
+	from, outcome := def.States[here].ID, status.OutcomeOf(def, step.To)
+	settles := outcome == domain.Positive || outcome == "" && status.PhaseOf(def, step.To).InHand()
+	files := outcome == "" && (status.PhaseOf(def, from).Final() || status.OutcomeOf(def, from) == domain.Positive)
 	return to - here, to > here && (settles || files)
 }
 

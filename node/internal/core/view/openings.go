@@ -19,6 +19,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/core/lookup"
 	"github.com/fengqiao/fengqiao/node/internal/core/policy"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
+	"github.com/fengqiao/fengqiao/node/internal/core/status"
 	"github.com/fengqiao/fengqiao/node/internal/lib/errs"
 )
 
@@ -99,11 +100,11 @@ func (b *Views) turnDay(now int64) {
 
 // noteOpened reports whether the audit log has today's opening. On a full disk it does not, and the matter is read all the same.
 func (v *Viewer) noteOpened(f lookup.Found) (noted bool, err error) {
-	if v.Box.untraced || v.Caller.Away || v.Caller.User.IsZero() || !policy.IsMatter(f.Def) && !records.Runs(f.Def, f.Record) {
+	if v.Box.untraced || v.Caller.Away || v.Caller.User.IsZero() || !policy.IsMatter(f.Def) && !status.Runs(f.Def, f.Record) {
 		return false, nil
 	}
 	newest := int64(0)
-	if f.Sight >= domain.SightText && records.Runs(f.Def, f.Record) {
+	if f.Sight >= domain.SightText && status.Runs(f.Def, f.Record) {
 		newest = newestChange(f.Record)
 	}
 	newer, err := v.enterOpening(f, newest)

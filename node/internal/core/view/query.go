@@ -14,6 +14,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/core/lookup"
 	"github.com/fengqiao/fengqiao/node/internal/core/policy"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
+	"github.com/fengqiao/fengqiao/node/internal/core/status"
 	"github.com/fengqiao/fengqiao/node/internal/lib/errs"
 )
 
@@ -260,7 +261,7 @@ func (b *Views) Find(c policy.Caller, q Query, id envelope.RecordID) (lookup.Fou
 	if told && !slices.ContainsFunc(r.Copies, func(x domain.Copy) bool { return b.For(c).told(r, x) }) {
 		return lookup.Found{}, false, nil // it went to the area, for those who run it
 	}
-	if q.Queue == "unread" && records.IsOpen(def, r) && b.For(c).Helps(r) {
+	if q.Queue == "unread" && status.IsOpen(def, r) && b.For(c).Helps(r) {
 		return lookup.Found{}, false, nil // it stands with what is theirs to do
 	}
 	if q.Queue == "unread" && def.Family == domain.FamilyNotice && !b.For(c).Unread(r) {
@@ -286,9 +287,8 @@ func (b *Views) Find(c policy.Caller, q Query, id envelope.RecordID) (lookup.Fou
 // isFirst: a first petition that nobody has answered yet, or not to the end. An
 // accusation is not for settling.
 func isFirst(def *domain.Definition, r *domain.Record) bool {
-	state, _ := def.State(r.State)
 	first, _ := r.Open["first"].(bool)
-	return first && state != nil && state.Tone == "active" && !domain.Accuses(def, r)
+	return first && !status.IsOver(def, r) && !domain.Accuses(def, r)
 }
 
 // figure: the query asks for what a figure of a place counts.
@@ -316,13 +316,13 @@ func matches(q Query, tenants []string, def *domain.Definition, r *domain.Record
 		q.State != "" && r.State != q.State,
 		q.Holder != "" && r.Holder != q.Holder,
 		q.Village != "" && r.Text(domain.FieldVillage) != q.Village,
-		q.stillOpen() && !records.IsOpen(def, r),
+		q.stillOpen() && !status.IsOpen(def, r),
 		q.Card != "" && r.HighestCard() != q.Card,
 		q.Urged && r.Urged == 0,
 		q.Urgency != "" && r.Text("urgency") != q.Urgency,
 		q.From > 0 && ledger.CameUp(r) < q.From,
 		q.To > 0 && ledger.CameUp(r) >= q.To,
-		q.Closed > 0 && (r.Merged() || records.Mistaken(r) || records.ClosedAt(def, r) < q.Closed):
+		q.Closed > 0 && (r.Merged() || status.Mistaken(r) || status.ClosedAt(def, r) < q.Closed):
 		return false
 	}
 	return true

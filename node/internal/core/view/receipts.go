@@ -13,6 +13,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/core/localdb"
 	"github.com/fengqiao/fengqiao/node/internal/core/policy"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
+	"github.com/fengqiao/fengqiao/node/internal/core/status"
 	"github.com/fengqiao/fengqiao/node/internal/lib/errs"
 )
 
@@ -36,7 +37,7 @@ type shown struct {
 // SentOut finds the newest dispatch of an open matter; nil when it lies where
 // it was, or the dispatch was taken back or returned.
 func SentOut(def *domain.Definition, r *domain.Record) *domain.Entry {
-	if !records.IsOpen(def, r) {
+	if !status.IsOpen(def, r) {
 		return nil
 	}
 	successor := ""

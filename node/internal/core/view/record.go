@@ -17,6 +17,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/core/marks"
 	"github.com/fengqiao/fengqiao/node/internal/core/policy"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
+	"github.com/fengqiao/fengqiao/node/internal/core/status"
 	"github.com/fengqiao/fengqiao/node/internal/lib/clock"
 	"github.com/fengqiao/fengqiao/node/internal/lib/errs"
 	"github.com/fengqiao/fengqiao/node/internal/lib/photo"
@@ -82,7 +83,7 @@ func (v *Viewer) Row(f lookup.Found) (api.RecordRow, error) {
 		HolderName: v.HolderName(def, r), Village: r.Text(domain.FieldVillage),
 		Urgency: r.Text("urgency"), CreatedAt: cmp.Or(ledger.CameUp(r), r.CreatedAt), ChangedAt: r.ChangedAt, Card: v.card(def, r),
 		Restricted: domain.Restricted(def, r), Urged: r.Urged, Returns: r.Returns, Mine: v.Mine(r), Unread: v.Unread(r),
-		Helps: v.Helps(r), Closed: !records.IsOpen(def, r), Unit: records.Unit(def, r),
+		Helps: v.Helps(r), Closed: !status.IsOpen(def, r), Unit: status.Unit(def, r),
 	}
 	if field := SourceField(def); field != "" {
 		row.Source = r.Text(field)
@@ -92,7 +93,7 @@ func (v *Viewer) Row(f lookup.Found) (api.RecordRow, error) {
 		row.Calls = calls
 	}
 	if s, ok := def.State(r.State); ok {
-		row.StateTitle, row.Tone = s.Title.In(v.Lang), s.Tone
+		row.StateTitle, row.Tone = s.Title.In(v.Lang), status.Colour(def, r.State)
 	}
 	if def.Search.Type != "" {
 		row.Type = r.Text(def.Search.Type)
@@ -144,13 +145,11 @@ func (v *Viewer) withheld(f lookup.Found) (api.RecordRow, error) {
 		Type:          r.Text(def.Search.Type),
 		Restricted:    true,
 		Withheld:      true,
-		Closed:        !records.IsOpen(def, r),
+		Closed:        !status.IsOpen(def, r),
 	}
 	row.TypeText = v.FieldText(def, def.Search.Type, row.Type)
 	row.Heading = cmp.Or(row.TypeText, row.KindTitle)
-	if s, ok := def.State(r.State); ok {
-		row.Tone = s.Tone
-	}
+	row.Tone = status.Colour(def, r.State)
 	clocks, err := v.Clocks(def, r)
 	row.Clock = Nearest(clocks)
 	if err == nil {

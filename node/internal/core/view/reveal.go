@@ -14,6 +14,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/core/lookup"
 	"github.com/fengqiao/fengqiao/node/internal/core/policy"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
+	"github.com/fengqiao/fengqiao/node/internal/core/status"
 	"github.com/fengqiao/fengqiao/node/internal/lib/errs"
 	"github.com/fengqiao/fengqiao/node/internal/lib/seal"
 )
@@ -68,7 +69,7 @@ func (b *Views) Reveal(c policy.Caller, id envelope.RecordID, path, reason, addr
 // theirs reports whether an emergency is the viewer's to look after: they were
 // sent to it, asked to help, or run the desk that sends.
 func (v *Viewer) theirs(f lookup.Found) bool {
-	if !records.IsEmergency(f.Record) || !records.IsOpen(f.Def, f.Record) || f.Sight < domain.SightTeam {
+	if !records.IsEmergency(f.Record) || !status.IsOpen(f.Def, f.Record) || f.Sight < domain.SightTeam {
 		return false
 	}
 	return v.Mine(f.Record) || v.Helps(f.Record) ||

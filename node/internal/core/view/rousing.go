@@ -7,6 +7,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/core/ledger"
 	"github.com/fengqiao/fengqiao/node/internal/core/policy"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
+	"github.com/fengqiao/fengqiao/node/internal/core/status"
 )
 
 // WakesPhone reports whether a change is worth waking a phone in a pocket: its person is called
@@ -29,12 +30,12 @@ func (b *Views) WakesPhone(c policy.Caller, e ledger.Event) bool {
 	case def.ID == records.KindAlarm:
 		return r.Int("level") == 1 && r.State == "raised"
 	}
-	return records.Runs(def, r) && (v.Mine(r) || v.Helps(r) || v.Unread(r)) || records.IsEmergency(r) && v.justLost(def, r)
+	return status.Runs(def, r) && (v.Mine(r) || v.Helps(r) || v.Unread(r)) || records.IsEmergency(r) && v.justLost(def, r)
 }
 
 // justLost reports whether the last step took a matter from the viewer's unit.
 func (v *Viewer) justLost(def *domain.Definition, r *domain.Record) bool {
-	return !domain.Accuses(def, r) && slices.ContainsFunc(policy.Withdrawals(v.Policy, def, r), func(w records.Withdrawal) bool {
+	return !domain.Accuses(def, r) && slices.ContainsFunc(policy.Withdrawals(v.Policy, def, r), func(w status.Withdrawal) bool {
 		return w.Step.Op == r.LastA && slices.Contains(OwnOrganisations(v.Caller), w.Unit)
 	})
 }

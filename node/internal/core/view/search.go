@@ -10,7 +10,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/api"
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/core/policy"
-	"github.com/fengqiao/fengqiao/node/internal/core/records"
+	"github.com/fengqiao/fengqiao/node/internal/core/status"
 )
 
 const (
@@ -112,7 +112,7 @@ func (b *Views) MayUnseal(r *domain.Record) bool {
 	p := b.Ledger.Policy.Load()
 	def, known := p.Definition(r.Definition)
 	return r.Custodian == own || r.Offer != nil && r.Offer.To == own || slices.Contains(policy.NotifiedTenants(p, r), own) ||
-		known && records.InArchive(def, r, own)
+		known && status.InArchive(def, r, own)
 }
 
 // Passage is a text of a record with its field's title, and the lowest

@@ -3,36 +3,31 @@ package view
 import (
 	"errors"
 
+	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/core/policy"
-	"github.com/fengqiao/fengqiao/node/internal/core/records"
+	"github.com/fengqiao/fengqiao/node/internal/core/status"
 	"github.com/fengqiao/fengqiao/node/internal/lib/errs"
 )
-
-// mostReplacements bounds a chain of merged and converted matters.
-const mostReplacements = 8
 
 // WorkedOn returns the matter on which the work for r is done: r itself, or the one that took its place.
 // It stops before a matter that is restricted or has not reached this box, so that r tells nothing of it.
 func (v *Viewer) WorkedOn(def *domain.Definition, r *domain.Record) (*domain.Definition, *domain.Record, error) {
-	for range mostReplacements {
-		id, replaced := records.Replacement(r)
-		if !replaced {
-			break
-		}
+	r, err := status.WorkedOn(r, func(id envelope.RecordID) (*domain.Record, error) {
 		next, err := v.Box.Ledger.Record(id)
 		if errors.Is(err, errs.ErrNotFound) {
-			break
+			return nil, nil
 		} else if err != nil {
-			return nil, nil, err
+			return nil, err
 		}
 		kind, known := v.Policy.Definition(next.Definition)
 		if !known || domain.Restricted(kind, next) {
-			break
+			return nil, nil
 		}
-		def, r = kind, next
-	}
-	return def, r, nil
+		def = kind
+		return next, nil
+	})
+	return def, r, err
 }
 
 // HolderName names the unit that has a matter.
@@ -46,7 +41,7 @@ func (v *Viewer) UnitName(def *domain.Definition, r *domain.Record) (string, err
 	if err != nil {
 		return "", err
 	}
-	if unit := records.Unit(def, r); unit == r.Holder && unit != "" {
+	if unit := status.Unit(def, r); unit == r.Holder && unit != "" {
 		return v.HolderName(def, r), nil
 	} else if unit != "" {
 		return v.Policy.Name(unit), nil

@@ -29,6 +29,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/core/policy"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
 	"github.com/fengqiao/fengqiao/node/internal/core/route"
+	"github.com/fengqiao/fengqiao/node/internal/core/status"
 	"github.com/fengqiao/fengqiao/node/internal/core/view"
 	"github.com/fengqiao/fengqiao/node/internal/lib/errs"
 	"github.com/fengqiao/fengqiao/node/internal/lib/seal"
@@ -133,7 +134,7 @@ const (
 func (b *Archive) give(ctx context.Context, r *domain.Record) error {
 	p := b.app.Node.Policy()
 	def, known := p.Definition(r.Definition)
-	if !known || r.Custodian != b.app.Node.Organisation() || !records.Filed(def, r) || records.InArchive(def, r, p.Members.County) {
+	if !known || r.Custodian != b.app.Node.Organisation() || !status.Filed(def, r) || status.InArchive(def, r, p.Members.County) {
 		return nil
 	}
 	if err := b.yieldToLink(ctx); err != nil {

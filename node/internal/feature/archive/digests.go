@@ -17,6 +17,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/core/matter"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
 	"github.com/fengqiao/fengqiao/node/internal/core/released"
+	"github.com/fengqiao/fengqiao/node/internal/core/status"
 	"github.com/fengqiao/fengqiao/node/internal/core/view"
 )
 
@@ -173,7 +174,7 @@ func (d *outgoing) fields() map[string]any {
 func (b *Archive) digestOf(r *domain.Record) (wanted *outgoing, waits bool, err error) {
 	v := b.app.Views.For(b.app.Commands.OwnCaller())
 	def, known := v.Policy.Definition(r.Definition)
-	if !known || !records.Filed(def, r) {
+	if !known || !status.Filed(def, r) {
 		return nil, false, nil
 	}
 	if counts, err := b.app.Records.InEffect(r); err != nil || !counts {

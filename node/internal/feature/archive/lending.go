@@ -17,6 +17,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/core/policy"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
 	"github.com/fengqiao/fengqiao/node/internal/core/route"
+	"github.com/fengqiao/fengqiao/node/internal/core/status"
 	"github.com/fengqiao/fengqiao/node/internal/lib/errs"
 )
 
@@ -99,7 +100,7 @@ func (b *Archive) offered(c policy.Caller, digestID string) (*domain.Record, err
 	if err = errors.Join(err, failed); err != nil {
 		return nil, err
 	}
-	if !open || digest.State != stateShared || file == nil || !records.Filed(def, file) ||
+	if !open || digest.State != stateShared || file == nil || !status.Filed(def, file) ||
 		!slices.Contains(p.MemberTenants(), file.Custodian) {
 		return nil, errNotOffered
 	}

@@ -15,6 +15,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
 	"github.com/fengqiao/fengqiao/node/internal/core/released"
 	"github.com/fengqiao/fengqiao/node/internal/core/route"
+	"github.com/fengqiao/fengqiao/node/internal/core/status"
 	"github.com/fengqiao/fengqiao/node/internal/core/view"
 	"github.com/fengqiao/fengqiao/node/internal/lib/deidentify"
 	"github.com/fengqiao/fengqiao/node/internal/lib/errs"
@@ -45,7 +46,7 @@ type DigestCorrection struct {
 // A case has a digest to review while it is open too, because one form can end it and file it.
 func reviewer(v *view.Viewer, def *domain.Definition, r *domain.Record) (policy.Caller, bool) {
 	c := v.Caller
-	if def.ID != records.KindMediation || r.Merged() || released.Withheld(def, r) || def.Level >= 4 && records.Void(r) {
+	if def.ID != records.KindMediation || r.Merged() || released.Withheld(def, r) || def.Level >= 4 && status.Void(r) {
 		return c, false
 	}
 	files, known := def.Step(records.StepArchive)

@@ -12,6 +12,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/core/ledger"
 	"github.com/fengqiao/fengqiao/node/internal/core/policy"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
+	"github.com/fengqiao/fengqiao/node/internal/core/status"
 	"github.com/fengqiao/fengqiao/node/internal/core/view"
 	"github.com/fengqiao/fengqiao/node/internal/lib/errs"
 	"github.com/fengqiao/fengqiao/node/internal/lib/seal"
@@ -127,7 +128,7 @@ func (b *Archive) caseOf(made *domain.Record) (*domain.Record, *domain.Definitio
 
 // lendable reports whether the case is still filed, unrestricted and with the township that was asked.
 func (q request) lendable() bool {
-	return q.file != nil && records.Filed(q.fileDef, q.file) && q.file.Custodian == q.Text("owner")
+	return q.file != nil && status.Filed(q.fileDef, q.file) && q.file.Custodian == q.Text("owner")
 }
 
 func (q request) state(now int64) string {

@@ -10,8 +10,8 @@ import (
 	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/node/api"
 	"github.com/fengqiao/fengqiao/node/internal/core/localdb"
-	"github.com/fengqiao/fengqiao/node/internal/core/records"
 	"github.com/fengqiao/fengqiao/node/internal/core/route"
+	"github.com/fengqiao/fengqiao/node/internal/core/status"
 	"github.com/fengqiao/fengqiao/node/internal/core/store"
 	"github.com/fengqiao/fengqiao/node/internal/core/view"
 	"github.com/fengqiao/fengqiao/node/internal/lib/errs"
@@ -113,7 +113,7 @@ func (b *Archive) waitingStory(v *view.Viewer, key string) (*WaitingStory, error
 	if errors.Is(err, errs.ErrNotFound) {
 		return nil, nil
 	}
-	if err != nil || !records.Filed(f.Def, f.Record) {
+	if err != nil || !status.Filed(f.Def, f.Record) {
 		return nil, err
 	}
 	held, err := b.heldDigest(v, f)

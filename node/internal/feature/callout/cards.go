@@ -11,6 +11,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/core/lookup"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
 	"github.com/fengqiao/fengqiao/node/internal/core/released"
+	"github.com/fengqiao/fengqiao/node/internal/core/status"
 	"github.com/fengqiao/fengqiao/node/internal/lib/clock"
 	"github.com/fengqiao/fengqiao/node/internal/model/muster"
 )
@@ -40,7 +41,7 @@ func (b *Callouts) freshRedCards(g Gateway, f lookup.Found) (fresh []envelope.Op
 	cards := r.CardsInForce()
 	for _, e := range r.Appended {
 		if e.At >= first.Start() && slices.ContainsFunc(cards, func(c domain.Card) bool {
-			return c.Issued == e.Op && c.Colour == records.Red && !c.Lifted && c.Against == records.Turn(r) &&
+			return c.Issued == e.Op && c.Colour == records.Red && !c.Lifted && c.Against == status.Turn(r) &&
 				(r.ClockRunning(c.Clock) || !e.Actor.User.IsZero())
 		}) {
 			fresh = append(fresh, e.Op)

@@ -10,6 +10,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/core/health"
 	"github.com/fengqiao/fengqiao/node/internal/core/lookup"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
+	"github.com/fengqiao/fengqiao/node/internal/core/status"
 	"github.com/fengqiao/fengqiao/node/internal/model/integration"
 	"github.com/fengqiao/fengqiao/node/internal/model/muster"
 )
@@ -79,7 +80,7 @@ func (b *Callouts) owedTexts(tenant string, g Gateway, rule textRule) (owed []ha
 				continue
 			}
 			def, known := p.Definition(r.Definition)
-			if !known || !records.IsOpen(def, r) {
+			if !known || !status.IsOpen(def, r) {
 				continue
 			}
 			f := lookup.WithoutSight(def, r)

@@ -14,6 +14,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
 	"github.com/fengqiao/fengqiao/node/internal/core/released"
 	"github.com/fengqiao/fengqiao/node/internal/core/route"
+	"github.com/fengqiao/fengqiao/node/internal/core/status"
 	"github.com/fengqiao/fengqiao/node/internal/lib/report"
 )
 
@@ -110,7 +111,7 @@ func (b *Cases) count(ctx context.Context, p *policy.Policy, of *PracticeOf, typ
 // take counts a case that has an outcome.
 func (x *PracticeOf) take(def *domain.Definition, r *domain.Record) {
 	outcome := r.Text(def.Search.Outcome)
-	if outcome == "" || records.Mistaken(r) {
+	if outcome == "" || status.Mistaken(r) {
 		return
 	}
 	x.Ended++

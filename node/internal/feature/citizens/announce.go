@@ -6,12 +6,12 @@ import (
 	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/node/api"
 	"github.com/fengqiao/fengqiao/node/domain"
-	"github.com/fengqiao/fengqiao/node/internal/core/intake"
 	"github.com/fengqiao/fengqiao/node/internal/core/matter"
 	"github.com/fengqiao/fengqiao/node/internal/core/policy"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
 	"github.com/fengqiao/fengqiao/node/internal/core/released"
 	"github.com/fengqiao/fengqiao/node/internal/core/route"
+	"github.com/fengqiao/fengqiao/node/internal/core/status"
 	"github.com/fengqiao/fengqiao/node/internal/lib/errs"
 	"github.com/fengqiao/fengqiao/node/internal/lib/wire"
 )
@@ -36,7 +36,7 @@ func (b *Citizens) announce(c *route.Call, id envelope.RecordID, in Announcement
 	if err != nil {
 		return out, err
 	}
-	responding := domain.IsResponse(def) && records.IsOpen(def, r) && p.Runs(c.Caller, r.Custodian) && !released.Withheld(def, r)
+	responding := domain.IsResponse(def) && status.IsOpen(def, r) && p.Runs(c.Caller, r.Custodian) && !released.Withheld(def, r)
 	if why := unfit(p, def, r, b.app.Node.Organisation()); why != nil && !publishable(def, r) && !responding {
 		var wrong errs.InputError
 		wrong.Add("", "not_public", why.ZH, why.EN)
@@ -69,7 +69,7 @@ func (b *Citizens) announce(c *route.Call, id envelope.RecordID, in Announcement
 // unfit says why the public cannot hear of a matter, nil where it may.
 func unfit(p *policy.Policy, def *domain.Definition, r *domain.Record, own string) *domain.Text {
 	switch {
-	case def.ID != records.KindEvent || !records.IsOpen(def, r) || r.Custodian != own || p.ByCode[own] == nil:
+	case def.ID != records.KindEvent || !status.IsOpen(def, r) || r.Custodian != own || p.ByCode[own] == nil:
 		return &domain.Text{ZH: "只有本单位正在办理的事件可以公开", EN: "Only an event that this organisation is dealing with can be published."}
 	case released.Withheld(def, r):
 		return &domain.Text{ZH: "限制知悉的事项不能公开", EN: "A restricted matter cannot be published."}
@@ -82,7 +82,7 @@ var aboutPeople = []string{"02", "03", "04", "07"}
 
 // worthAnnouncing reports whether an event is a trouble that others may share, such as a broken lamp.
 func (b *Citizens) worthAnnouncing(def *domain.Definition, r *domain.Record) (bool, error) {
-	if unfit(b.app.Node.Policy(), def, r, b.app.Node.Organisation()) != nil || intake.Over(def, r.State) ||
+	if unfit(b.app.Node.Policy(), def, r, b.app.Node.Organisation()) != nil || status.IsOver(def, r) ||
 		slices.Contains(aboutPeople, r.Text("type")) || r.Text("line") == "dispute" || r.State == domain.StateConverted {
 		return false, nil
 	}

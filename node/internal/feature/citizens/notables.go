@@ -15,6 +15,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/core/matter"
 	"github.com/fengqiao/fengqiao/node/internal/core/policy"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
+	"github.com/fengqiao/fengqiao/node/internal/core/status"
 	"github.com/fengqiao/fengqiao/node/internal/lib/errs"
 	"github.com/fengqiao/fengqiao/node/internal/lib/seal"
 	"github.com/fengqiao/fengqiao/node/internal/lib/wire"
@@ -108,7 +109,7 @@ func (b *Citizens) questionsOf(r *domain.Record) (all []question, err error) {
 		q.answered = slices.ContainsFunc(slices.Concat(r.Steps, r.Appended), func(answer domain.Entry) bool {
 			return marks.Of(answer) == marks.Notable && answer.Inputs["round"] == e.At
 		})
-		q.ended = !stands || r.Has(row+"opinion") || b.isRestricted(r) || !records.IsOpen(def, r) || r.Custodian != tenant ||
+		q.ended = !stands || r.Has(row+"opinion") || b.isRestricted(r) || !status.IsOpen(def, r) || r.Custodian != tenant ||
 			b.now().Sub(time.UnixMilli(e.At)) > questionLife
 		all = append(all, q)
 	}

@@ -12,6 +12,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/core/matter"
 	"github.com/fengqiao/fengqiao/node/internal/core/policy"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
+	"github.com/fengqiao/fengqiao/node/internal/core/status"
 	"github.com/fengqiao/fengqiao/node/internal/lib/errs"
 	"github.com/fengqiao/fengqiao/node/internal/lib/wire"
 	"github.com/fengqiao/fengqiao/node/internal/model/integration"
@@ -33,7 +34,7 @@ func (b *Citizens) eachOrdered(site *domain.Record, visit func(*domain.Definitio
 	return b.app.Records.Each(records.KeyOf("use", site.ID.String()), 0, math.MaxInt64, func(r *domain.Record) error {
 		def, known := b.app.Node.Policy().Definition(r.Definition)
 		if !known || def.ID != kindHazard || r.Erased || r.Refused || r.Text(fieldInspected) != site.ID.String() ||
-			!r.Has("measures") || !outward.IsOrdered(r) || !records.IsOpen(def, r) && r.ChangedAt < ended {
+			!r.Has("measures") || !outward.IsOrdered(r) || !status.IsOpen(def, r) && r.ChangedAt < ended {
 			return nil
 		}
 		return visit(def, r)

@@ -10,6 +10,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/core/marks"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
 	"github.com/fengqiao/fengqiao/node/internal/core/released"
+	"github.com/fengqiao/fengqiao/node/internal/core/status"
 	"github.com/fengqiao/fengqiao/node/internal/lib/errs"
 	"github.com/fengqiao/fengqiao/node/internal/lib/wire"
 	"github.com/fengqiao/fengqiao/node/internal/model/outward"
@@ -32,13 +33,13 @@ func (b *Citizens) answerOf(r *domain.Record) (a wire.Answer, err error) {
 	if err != nil {
 		return a, err
 	}
-	unread := isUnread(def, r)
+	unread := status.PhaseOf(def, r.State) == domain.PhaseNew
 	if r.Merged() {
 		lead, kind, err := b.reader().Find(r.Parent)
 		if err != nil {
 			return a, err
 		}
-		unread = lead != nil && !released.Withheld(kind, lead) && isUnread(kind, lead)
+		unread = lead != nil && !released.Withheld(kind, lead) && status.PhaseOf(kind, lead.State) == domain.PhaseNew
 	}
 	a = wire.Answer{Matter: r.ID.String(), State: wire.StateWork, Phone: phoneOf(p.ByCode[r.Custodian])}
 	if told.Done() {
@@ -64,12 +65,6 @@ func (b *Citizens) answerOf(r *domain.Record) (a wire.Answer, err error) {
 		b.addMergedParts(r, told, &a))
 	slices.SortStableFunc(a.Lines, func(x, y wire.Line) int { return cmp.Compare(x.At, y.At) })
 	return a, err
-}
-
-// isUnread reports whether nobody has taken a matter up.
-func isUnread(def *domain.Definition, r *domain.Record) bool {
-	return slices.Contains([]string{"reported", "received", "applied"}, r.State) ||
-		def.Family == domain.FamilyMediation && r.State == "registered"
 }
 
 // ratingOf returns the citizen's rating of the present result, and whether they may give one.
@@ -147,11 +142,11 @@ func (b *Citizens) addStates(def *domain.Definition, r *domain.Record, since int
 		}
 		what := outward.Progress(b.app.Node.Policy(), def, e)
 		hasText := slices.ContainsFunc(told.Texts, func(t outward.Text) bool { return t.Entry.Op == e.Op })
-		unchecked := told.Checking && outward.Over(def, e.To)
+		unchecked := told.Checking && status.PhaseOf(def, e.To).Over()
 		if unchecked {
 			what = domain.Text{ZH: "承办单位已报来结果，核对后答复您", EN: "The unit has reported its result. We answer once it is checked"}
 		}
-		if what.ZH != "" && e.At >= since && e.Effect != domain.Create && !hasText && !(unchecked && outward.Over(def, cmp.Or(e.From, e.To))) {
+		if what.ZH != "" && e.At >= since && e.Effect != domain.Create && !hasText && !(unchecked && status.PhaseOf(def, cmp.Or(e.From, e.To)).Over()) {
 			a.Lines = append(a.Lines, wire.Line{At: e.At, What: what, By: b.officeOf(e)})
 		}
 		if e.Effect == domain.MergeInto {
@@ -193,8 +188,7 @@ func (b *Citizens) addTexts(texts []outward.Text, a *wire.Answer) error {
 		}
 		def, _ := p.Definition(text.Of.Definition) // The reader has found it.
 		l := lineOf(text.Entry.At, outward.Progress(p, def, text.Entry), b.officeOf(text.Entry), said)
-		state, moves := def.State(text.Entry.To)
-		if text.Occasion == outward.End && (!moves || state.Tone != "bad") && !records.Void(text.Of) {
+		if text.Occasion == outward.End && status.OutcomeOf(def, text.Entry.To) != domain.Negative && !status.Void(text.Of) {
 			l.What = domain.Text{ZH: "办理结果", EN: "Result"}
 		}
 		former, _ := text.Superseded()

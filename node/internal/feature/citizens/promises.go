@@ -11,7 +11,9 @@ import (
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/core/lookup"
 	"github.com/fengqiao/fengqiao/node/internal/core/marks"
+	"github.com/fengqiao/fengqiao/node/internal/core/policy"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
+	"github.com/fengqiao/fengqiao/node/internal/core/status"
 	"github.com/fengqiao/fengqiao/node/internal/core/view"
 	"github.com/fengqiao/fengqiao/node/internal/lib/clock"
 	"github.com/fengqiao/fengqiao/node/internal/lib/wire"
@@ -77,7 +79,7 @@ func (b *Citizens) promisedTimes(def *domain.Definition, r *domain.Record) (answ
 		deadline, _ := clock.Due(start, b.app.Node.Policy().Calendar, profiles) // Without a rule it has no due time.
 		return deadline.Due
 	}
-	first, takeUp := records.WithSourceClocks(def, r).Clocks[0], &def.Clocks[0]
+	first, takeUp := policy.WithSourceClocks(def, r).Clocks[0], &def.Clocks[0]
 	began := cmp.Or(first.Since, first.At)
 	answerBy = due(takeUp, began, first.Urgency)
 	if first.Clock == takeUp.ID {
@@ -161,7 +163,7 @@ func (b *Citizens) inboxRows(_ context.Context, v *view.Viewer) (rows []view.Inb
 	since := v.Now - owedFor.Milliseconds()
 	err = b.app.Records.Each(records.KeyOf("fw", v.Policy.TenantOfCaller(v.Caller)), since, math.MaxInt64, func(r *domain.Record) error {
 		def, known := v.Policy.Definition(r.Definition)
-		if !known || r.Erased || r.Merged() || !r.Has(fieldReceipt) || isUnread(def, r) {
+		if !known || r.Erased || r.Merged() || !r.Has(fieldReceipt) || status.PhaseOf(def, r.State) == domain.PhaseNew {
 			return nil
 		}
 		f := v.See(def, r)
@@ -189,7 +191,7 @@ func (b *Citizens) owedRow(v *view.Viewer, f lookup.Found) (row view.InboxRow, o
 		return row, true, nil
 	}
 	step, answers := records.AnswerStep(def)
-	if !answers || automaticReceipt(r) || !records.IsOpen(def, r) || !v.Offers(def, step, r) {
+	if !answers || automaticReceipt(r) || !status.IsOpen(def, r) || !v.Offers(def, step, r) {
 		return row, false, nil
 	}
 	if told, err := b.reader().Read(def, r); err != nil || len(told.Texts)+len(told.Waiting) > 0 || told.Ending != nil {

@@ -17,6 +17,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/core/matter"
 	"github.com/fengqiao/fengqiao/node/internal/core/policy"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
+	"github.com/fengqiao/fengqiao/node/internal/core/status"
 	"github.com/fengqiao/fengqiao/node/internal/lib/danger"
 )
 
@@ -165,7 +166,7 @@ func (b *Citizens) handleAdditions(ctx context.Context, r *domain.Record) error 
 
 func (b *Citizens) ended(r *domain.Record) bool {
 	def, known := b.app.Node.Policy().Definition(r.Definition)
-	return !known || intake.Over(def, r.State)
+	return !known || status.IsOver(def, r)
 }
 
 // rescanFollowed visits the matters whose receipts can still be read, for the tenants whose seats the box holds.

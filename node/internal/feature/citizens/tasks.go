@@ -16,6 +16,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/core/policy"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
 	"github.com/fengqiao/fengqiao/node/internal/core/released"
+	"github.com/fengqiao/fengqiao/node/internal/core/status"
 	"github.com/fengqiao/fengqiao/node/internal/lib/errs"
 	"github.com/fengqiao/fengqiao/node/internal/lib/seal"
 	"github.com/fengqiao/fengqiao/node/internal/lib/wire"
@@ -65,7 +66,7 @@ func taskKey(tenant string) []byte { return records.KeyOf("portal_tasks", tenant
 // indexTasks lists such matters by their last change, and the open ones last.
 func indexTasks(d *ledger.Deriver, p *policy.Policy, _ string) {
 	for _, tenant := range taskTenants(p, d.R) {
-		if def, _ := p.Definition(d.R.Definition); records.IsOpen(def, d.R) {
+		if def, _ := p.Definition(d.R.Definition); status.IsOpen(def, d.R) {
 			d.Key(taskKey(tenant), math.MaxInt64-1)
 		} else {
 			d.Key(taskKey(tenant), d.R.ChangedAt)
@@ -189,7 +190,7 @@ func (b *Citizens) markTasks(r *domain.Record) (some bool) {
 			continue
 		}
 		l.tasks[r.ID], some = struct{}{}, true
-		if def, known := p.Definition(r.Definition); known && records.IsOpen(def, r) {
+		if def, known := p.Definition(r.Definition); known && status.IsOpen(def, r) {
 			l.openTasks[r.ID] = true
 		} else {
 			delete(l.openTasks, r.ID)

@@ -6,8 +6,8 @@ import (
 
 	"github.com/fengqiao/fengqiao/node/api"
 	"github.com/fengqiao/fengqiao/node/domain"
-	"github.com/fengqiao/fengqiao/node/internal/core/intake"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
+	"github.com/fengqiao/fengqiao/node/internal/core/status"
 	"github.com/fengqiao/fengqiao/node/internal/lib/warning"
 	"github.com/fengqiao/fengqiao/node/internal/lib/wire"
 	"github.com/fengqiao/fengqiao/node/internal/model/incident"
@@ -41,14 +41,14 @@ func (b *Citizens) markWarning(n *wire.News, notice, event *domain.Record, subje
 	if event == nil && slices.Contains(evacuationTitles, n.Title) {
 		event, err = incident.Of(b.app).EvacuatingAt(notice.Custodian, notice.CreatedAt)
 	}
-	for err == nil && event != nil && event.Merged() {
-		event, err = b.app.Records.Record(event.Parent)
+	if err == nil && event != nil {
+		event, err = status.Lead(event, b.app.Records.Record)
 	}
 	if err != nil || strings.Contains(n.Title, "解除") {
 		return err
 	}
 	if event != nil {
-		if def, known := b.app.Node.Policy().Definition(event.Definition); !known || intake.Over(def, event.State) {
+		if def, known := b.app.Node.Policy().Definition(event.Definition); !known || status.IsOver(def, event) {
 			if event.Definition.ID == records.KindIncident {
 				n.Title += ended
 			}

@@ -11,6 +11,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/core/marks"
 	"github.com/fengqiao/fengqiao/node/internal/core/policy"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
+	"github.com/fengqiao/fengqiao/node/internal/core/status"
 	"github.com/fengqiao/fengqiao/node/internal/core/view"
 )
 
@@ -109,8 +110,8 @@ func newsOn(p *policy.Policy, def *domain.Definition, r *domain.Record) (all []n
 	if !policy.IsMatter(def) || r.Erased {
 		return nil
 	}
-	members, closed := team(def, r), records.ClosedAt(def, r)
-	back, returned := records.Returned(r)
+	members, closed := team(def, r), status.ClosedAt(def, r)
+	back, returned := status.Returned(r)
 	if end := view.Outcome(p, def, r); end != nil && !returned {
 		all = append(all, news{Entry: end, to: []string{r.CreatedBy.String()}, ends: true})
 	}

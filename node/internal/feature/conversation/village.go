@@ -8,6 +8,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/core/matter"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
 	"github.com/fengqiao/fengqiao/node/internal/core/route"
+	"github.com/fengqiao/fengqiao/node/internal/core/status"
 	"github.com/fengqiao/fengqiao/node/internal/core/view"
 )
 
@@ -20,7 +21,7 @@ const stepCopy = "copy"
 func invitable(v *view.Viewer, def *domain.Definition, r *domain.Record) audience {
 	a := audience{policy: v.Policy, def: def, record: r}
 	step, has := def.Step(stepCopy)
-	if !has || !records.Runs(def, r) || domain.Restricted(def, r) || !v.Offers(def, step, r) {
+	if !has || !status.Runs(def, r) || domain.Restricted(def, r) || !v.Offers(def, step, r) {
 		return a
 	}
 	cadre := domain.Grant{Role: domain.RoleVillageCadre, Organisation: r.Text(domain.FieldVillage)}

@@ -18,6 +18,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/core/matter"
 	"github.com/fengqiao/fengqiao/node/internal/core/policy"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
+	"github.com/fengqiao/fengqiao/node/internal/core/status"
 	"github.com/fengqiao/fengqiao/node/internal/core/view"
 	"github.com/fengqiao/fengqiao/node/internal/lib/errs"
 )
@@ -144,8 +145,8 @@ func isCasework(def *domain.Definition) bool {
 func (s *service) successorOf(source *domain.Record) (*domain.Record, *domain.Definition, error) {
 	id, _ := records.AnySuccessor(source)
 	r, err := s.app.Records.Record(id)
-	for err == nil && r.Merged() {
-		r, err = s.app.Records.Record(r.Parent)
+	if err == nil {
+		r, err = status.Lead(r, s.app.Records.Record)
 	}
 	if err != nil {
 		return nil, nil, err

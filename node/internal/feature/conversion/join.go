@@ -9,6 +9,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/core/matter"
 	"github.com/fengqiao/fengqiao/node/internal/core/policy"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
+	"github.com/fengqiao/fengqiao/node/internal/core/status"
 	"github.com/fengqiao/fengqiao/node/internal/lib/errs"
 	"github.com/fengqiao/fengqiao/search/fold"
 )
@@ -61,7 +62,7 @@ func (s *service) join(c policy.Caller, d *matter.Draft, r *domain.Record) ([]*m
 		return nil, errs.Wrong("record", "unknown_record", "没有找到这一件，请填写另一件的编号", "There is no such matter. Give the number of another one.")
 	case err != nil:
 		return nil, err
-	case !records.IsOpen(def, other) || other.Erased || domain.Accuses(def, other):
+	case !status.IsOpen(def, other) || other.Erased || domain.Accuses(def, other):
 		return nil, errs.Wrong("record", "not_open", "那一件已经结束，或不能和其他事项一并办理",
 			"That matter has ended, or cannot be handled together with another.")
 	}

@@ -15,6 +15,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/core/matter"
 	"github.com/fengqiao/fengqiao/node/internal/core/policy"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
+	"github.com/fengqiao/fengqiao/node/internal/core/status"
 	"github.com/fengqiao/fengqiao/node/internal/lib/errs"
 	"github.com/fengqiao/fengqiao/node/internal/lib/seal"
 )
@@ -214,7 +215,7 @@ func (s *service) copyFiles(ctx context.Context, def *domain.Definition, source,
 	if err != nil {
 		return err
 	}
-	if origin, _ := records.Origin(opened); origin != source.ID || !records.IsOpen(def, source) {
+	if origin, _ := records.Origin(opened); origin != source.ID || !status.IsOpen(def, source) {
 		return nil
 	}
 	type copied struct {

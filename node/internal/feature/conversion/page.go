@@ -11,6 +11,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/core/lookup"
 	"github.com/fengqiao/fengqiao/node/internal/core/policy"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
+	"github.com/fengqiao/fengqiao/node/internal/core/status"
 	"github.com/fengqiao/fengqiao/node/internal/core/view"
 )
 
@@ -97,7 +98,7 @@ func (s *service) annotateSource(v *view.Viewer, f lookup.Found, out *api.Record
 	}
 	link := v.Link(successor.ID, records.RelationConvertedTo)
 	out.Links = append(out.Links, link...)
-	if !records.IsOpen(f.Def, r) {
+	if !status.IsOpen(f.Def, r) {
 		return nil
 	}
 	kind := def.Title.In(v.Lang)
@@ -147,7 +148,7 @@ func (s *service) offerTakingBack(v *view.Viewer, f lookup.Found, successor *dom
 func (s *service) convertedEmergencies(_ context.Context, v *view.Viewer) (rows []view.InboxRow, err error) {
 	err = s.app.Records.Each(records.ConvertedKey(v.Policy.TenantOfCaller(v.Caller)), 0, math.MaxInt64, func(r *domain.Record) error {
 		def, known := v.Policy.Definition(r.Definition)
-		if !known || !records.Runs(def, r) {
+		if !known || !status.Runs(def, r) {
 			return nil
 		}
 		if f := v.See(def, r); f.Sight >= domain.SightText {

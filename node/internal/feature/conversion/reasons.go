@@ -11,18 +11,19 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/core/matter"
 	"github.com/fengqiao/fengqiao/node/internal/core/policy"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
+	"github.com/fengqiao/fengqiao/node/internal/core/status"
 )
 
 // handedBack returns the outcome of a successor that was sent back or was a mistake, or nil. Its source comes back as after a refusal.
 // No kind lists these outcomes, so they also hold for a source under an earlier version.
 func handedBack(opening *domain.Opening, successor *domain.Record) *domain.Outcome {
-	e, returned := records.Returned(successor)
+	e, returned := status.Returned(successor)
 	refusal := slices.IndexFunc(opening.Outcomes, func(o domain.Outcome) bool { return turnsAway(&o) })
 	if !returned || refusal < 0 || slices.Contains(opening.Outcomes[refusal].States, e.To) {
 		return nil
 	}
 	text := "{committee}退回，请另行办理。"
-	if records.SaysMistake(e) {
+	if status.SaysMistake(e) {
 		text = "转办有误，那一件已撤销，请另行办理。"
 	}
 	return &domain.Outcome{States: []string{e.To}, Step: stepComeBack, Text: text}
@@ -30,12 +31,12 @@ func handedBack(opening *domain.Opening, successor *domain.Record) *domain.Outco
 
 // whyReturned words the reason for which a successor gave its source back, since the desk may be unable to open the successor.
 func (s *service) whyReturned(source, successor *domain.Record, kind *domain.Definition) (why string, err error) {
-	e, returned := records.Returned(successor)
+	e, returned := status.Returned(successor)
 	if !returned || domain.Restricted(kind, successor) {
 		return "", nil
 	}
 	step, _ := kind.Step(e.Step)
-	if code := s.app.Views.For(policy.Caller{Lang: "zh"}).Inputs(kind, step, e)["reason"].Text; code != "" && !records.SaysMistake(e) {
+	if code := s.app.Views.For(policy.Caller{Lang: "zh"}).Inputs(kind, step, e)["reason"].Text; code != "" && !status.SaysMistake(e) {
 		why = code + "。"
 	}
 	if note := records.FullValue(e.Sealed, domain.InNote); note != nil && sharesReasons(source, successor) {
@@ -51,7 +52,7 @@ func (s *service) whyReturned(source, successor *domain.Record, kind *domain.Def
 // tellPetition notes once on a petition why its mediation case came back. The petition was not converted, so it gets no outcome.
 func (s *service) tellPetition(ctx context.Context, r *domain.Record) error {
 	id, relation := records.Origin(r)
-	if _, returned := records.Returned(r); !returned || r.Erased || relation != records.RelationConvertedFrom {
+	if _, returned := status.Returned(r); !returned || r.Erased || relation != records.RelationConvertedFrom {
 		return nil
 	}
 	petition, err := s.app.Records.Record(id)

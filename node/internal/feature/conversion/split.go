@@ -7,13 +7,13 @@ import (
 
 	"github.com/fengqiao/fengqiao/node/api"
 	"github.com/fengqiao/fengqiao/node/domain"
-	"github.com/fengqiao/fengqiao/node/internal/core/intake"
 	"github.com/fengqiao/fengqiao/node/internal/core/lookup"
 	"github.com/fengqiao/fengqiao/node/internal/core/marks"
 	"github.com/fengqiao/fengqiao/node/internal/core/matter"
 	"github.com/fengqiao/fengqiao/node/internal/core/policy"
 	"github.com/fengqiao/fengqiao/node/internal/core/protection"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
+	"github.com/fengqiao/fengqiao/node/internal/core/status"
 	"github.com/fengqiao/fengqiao/node/internal/core/view"
 	"github.com/fengqiao/fengqiao/node/internal/lib/errs"
 	"github.com/fengqiao/fengqiao/node/internal/lib/wire"
@@ -43,7 +43,7 @@ func (s *service) maySplit(c policy.Caller, def *domain.Definition, r *domain.Re
 	atDesk := slices.ContainsFunc(c.Grants, func(g domain.Grant) bool {
 		return (g.Role == domain.RoleDutyOfficer || g.Role == domain.RoleCountyOfficer) && p.TenantOf(g.Organisation) == r.Custodian
 	})
-	return def.ID == records.KindEvent && atDesk && !isPart && records.IsOpen(def, r) && !intake.Over(def, r.State) && !r.Refused &&
+	return def.ID == records.KindEvent && atDesk && !isPart && status.IsOpen(def, r) && !status.IsOver(def, r) && !r.Refused &&
 		!domain.Accuses(def, r) && r.Text("source") != records.SourceSensor && len(records.Parts(r)) < mostParts &&
 		s.app.Node.HoldsSeat(r.Custodian) && lookup.See(p, c.Subject, def, r).Sight == domain.SightTeam &&
 		s.app.Records.Protection.AccessOf(c, r).Reporter

@@ -11,6 +11,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/core/matter"
 	"github.com/fengqiao/fengqiao/node/internal/core/policy"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
+	"github.com/fengqiao/fengqiao/node/internal/core/status"
 )
 
 // takeBack completes the step by which a person takes back a matter that waits for its successor.
@@ -41,11 +42,16 @@ func (s *service) takeBackAlongside(c policy.Caller, r *domain.Record, in matter
 
 // release drafts the notes that tell a successor that its source was taken back, and the matter that it was merged into.
 func (s *service) release(d *matter.Draft, source *domain.Record) (drafts []*matter.Draft, err error) {
-	for id, _ := records.AnySuccessor(source); !id.IsZero(); {
-		successor, err := s.app.Records.Record(id)
-		if err != nil {
-			return drafts, ignoreMissing(err)
-		}
+	id, _ := records.AnySuccessor(source)
+	first, err := s.app.Records.Record(id)
+	if err != nil {
+		return nil, ignoreMissing(err)
+	}
+	successors, err := status.Follow(first, status.MergedInto, s.app.Records.Record)
+	if ignoreMissing(err) != nil {
+		return nil, err
+	}
+	for _, successor := range successors {
 		text := "原件 " + source.Number + " 已由值班室收回自办，本件的结果不再答复给它。" + whyTakenBack(d, source, successor)
 		notes, err := s.tell(source, successor, text)
 		if err != nil {
@@ -54,7 +60,7 @@ func (s *service) release(d *matter.Draft, source *domain.Record) (drafts []*mat
 		for _, note := range notes {
 			note.Open = marks.Tie(marks.TakenBack, source.ID)
 		}
-		drafts, id = append(drafts, notes...), successor.Parent
+		drafts = append(drafts, notes...)
 	}
 	return drafts, nil
 }
@@ -122,7 +128,7 @@ func cameWith(r *domain.Record, e domain.Entry) bool {
 // canTakeIn reports whether the box can merge a successor into its source. An accusation takes in nothing.
 func (s *service) canTakeIn(source, successor *domain.Record) bool {
 	def, known := s.app.Node.Policy().Definition(source.Definition)
-	return known && records.IsOpen(def, source) && !source.Suspended && source.Custodian == successor.Custodian &&
+	return known && status.IsOpen(def, source) && !source.Suspended && source.Custodian == successor.Custodian &&
 		!domain.Accuses(def, source)
 }
 

@@ -12,6 +12,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/core/lookup"
 	"github.com/fengqiao/fengqiao/node/internal/core/policy"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
+	"github.com/fengqiao/fengqiao/node/internal/core/status"
 	"github.com/fengqiao/fengqiao/node/internal/lib/errs"
 )
 
@@ -64,7 +65,7 @@ func isGrave(r *domain.Record) bool {
 
 // endOf returns when a record was closed, or the end of time.
 func endOf(def *domain.Definition, r *domain.Record) int64 {
-	if ended := records.ClosedAt(def, r); ended != 0 {
+	if ended := status.ClosedAt(def, r); ended != 0 {
 		return ended
 	}
 	return math.MaxInt64

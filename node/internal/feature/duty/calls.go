@@ -17,6 +17,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/core/matter"
 	"github.com/fengqiao/fengqiao/node/internal/core/policy"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
+	"github.com/fengqiao/fengqiao/node/internal/core/status"
 	"github.com/fengqiao/fengqiao/node/internal/core/view"
 	"github.com/fengqiao/fengqiao/node/internal/lib/errs"
 )
@@ -214,7 +215,7 @@ func (b *Duty) tellUnit(
 // annotateCalls says on an open matter how often people called about it.
 func annotateCalls(v *view.Viewer, f lookup.Found, out *api.Record) error {
 	calls, last := records.Calls(f.Record)
-	if calls == 1 || !records.IsOpen(f.Def, f.Record) {
+	if calls == 1 || !status.IsOpen(f.Def, f.Record) {
 		return nil
 	}
 	text := v.Say(fmt.Sprintf("第 %d 次来电已记入", calls), fmt.Sprintf("Call %d was entered", calls))

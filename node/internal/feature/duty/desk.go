@@ -12,6 +12,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/core/lookup"
 	"github.com/fengqiao/fengqiao/node/internal/core/policy"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
+	"github.com/fengqiao/fengqiao/node/internal/core/status"
 	"github.com/fengqiao/fengqiao/node/internal/core/view"
 	"github.com/fengqiao/fengqiao/node/internal/lib/clock"
 	"github.com/fengqiao/fengqiao/node/internal/lib/errs"
@@ -126,7 +127,7 @@ func (v *viewer) runningFirst(ctx context.Context, now incident.Situation, page 
 	responses, err := v.app.Records.QueryAll(ctx, v.view.Caller,
 		view.Query{Queue: "incoming", Kinds: []string{records.KindIncident}, Open: true}, func(lookup.Found) bool { return true })
 	mine := slices.DeleteFunc(slices.Concat(now.Running, responses), func(f lookup.Found) bool { return !v.view.Mine(f.Record) })
-	first := slices.DeleteFunc(lookup.Distinct(mine, page), func(f lookup.Found) bool { return !records.Runs(f.Def, f.Record) })
+	first := slices.DeleteFunc(lookup.Distinct(mine, page), func(f lookup.Found) bool { return !status.Runs(f.Def, f.Record) })
 	now.Rank(first)
 	return lookup.Distinct(first[:min(len(first), WorkbenchRows)], page), len(first) > WorkbenchRows, err
 }

@@ -14,6 +14,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/core/matter"
 	"github.com/fengqiao/fengqiao/node/internal/core/policy"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
+	"github.com/fengqiao/fengqiao/node/internal/core/status"
 	"github.com/fengqiao/fengqiao/node/internal/core/view"
 	"github.com/fengqiao/fengqiao/node/internal/lib/errs"
 	"github.com/fengqiao/fengqiao/node/internal/model/incident"
@@ -83,16 +84,16 @@ func (v *viewer) unfinished(ctx context.Context, shift *domain.Record) (u unfini
 // waitsForDesk reports whether a matter is the centre's to move on, or lies with a unit that is handled by telephone.
 func (v *viewer) waitsForDesk(f lookup.Found, staff policy.Attendance) bool {
 	r := f.Record
-	if state, ok := f.Def.State(r.State); !ok || state.Tone != "active" || r.Suspended {
+	if !status.PhaseOf(f.Def, r.State).InHand() || r.Suspended {
 		return false
 	}
-	if result, stands := records.ResultOf(f.Def, r); stands && !result.Checked {
+	if result, stands := status.ResultOf(f.Def, r); stands && !result.Checked {
 		return true
 	}
 	if len(r.List(domain.FieldAssigned)) > 0 {
 		return false
 	}
-	return records.Turn(r) == r.Custodian || staff.ByTelephone(v.view.Policy, r.Holder)
+	return status.Turn(r) == r.Custodian || staff.ByTelephone(v.view.Policy, r.Holder)
 }
 
 // arrived reports whether a record was made after the outgoing officer had signed.

@@ -11,6 +11,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/core/policy"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
 	"github.com/fengqiao/fengqiao/node/internal/core/route"
+	"github.com/fengqiao/fengqiao/node/internal/core/status"
 	"github.com/fengqiao/fengqiao/node/internal/lib/errs"
 	"github.com/fengqiao/fengqiao/node/internal/lib/wire"
 	"github.com/fengqiao/fengqiao/node/internal/model/rounds"
@@ -159,7 +160,7 @@ func (b Fieldwork) finding(c policy.Caller, text string) (Finding, bool, error) 
 		return Finding{}, false, err
 	}
 	r, def := f.Record, f.Def
-	out := Finding{text, v.Heading(def, r), v.StateTitle(def, r.State), records.IsOpen(def, r)}
+	out := Finding{text, v.Heading(def, r), v.StateTitle(def, r.State), status.IsOpen(def, r)}
 	if f.Sight >= domain.SightText && !r.Erased {
 		out.Title, err = v.Plain(def, r, domain.FieldTitle)
 	}

@@ -16,6 +16,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/core/marks"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
 	"github.com/fengqiao/fengqiao/node/internal/core/released"
+	"github.com/fengqiao/fengqiao/node/internal/core/status"
 	"github.com/fengqiao/fengqiao/node/internal/core/view"
 	"github.com/fengqiao/fengqiao/node/internal/lib/clock"
 	"github.com/fengqiao/fengqiao/node/internal/lib/errs"
@@ -79,7 +80,7 @@ func (w *briefing) standing(id string, name func(lookup.Found, api.RecordRow) (m
 
 // name says what a matter is and who has it. A brief travels, so it has only the words that an export has.
 func (w *briefing) name(f lookup.Found, row api.RecordRow) (meeting.BriefMatter, error) {
-	unit := cmp.Or(row.Unit, records.Turn(f.Record))
+	unit := cmp.Or(row.Unit, status.Turn(f.Record))
 	out := meeting.BriefMatter{ID: row.ID, Number: row.Number, Type: cmp.Or(row.TypeText, row.KindTitle), State: row.StateTitle,
 		Place: w.view.Policy.Name(row.Village), Unit: w.unitName(unit), Leader: w.leaderOf(f.Record, unit)}
 	if card, has := f.Def.Step(stepCard); has {
@@ -102,7 +103,7 @@ func (w *briefing) name(f lookup.Found, row api.RecordRow) (meeting.BriefMatter,
 
 // overdue names whoever has the turn, so that a late check is not held against the unit.
 func (w *briefing) overdue(f lookup.Found, row api.RecordRow) (meeting.BriefMatter, error) {
-	row.Unit = records.Turn(f.Record)
+	row.Unit = status.Turn(f.Record)
 	out, err := w.name(f, row)
 	if out.Tone = toneLate; row.Clock != nil {
 		out.State = row.Clock.Text
@@ -161,7 +162,7 @@ func (w *briefing) supervised() (meeting.BriefList, error) {
 		}
 	}
 	rank := func(s supervision) int { // Answers that are late come first, and what has ended last.
-		return slices.Index([]bool{s.due > 0 && s.due < w.view.Now, records.IsOpen(s.Def, s.Record), true}, true)
+		return slices.Index([]bool{s.due > 0 && s.due < w.view.Now, status.IsOpen(s.Def, s.Record), true}, true)
 	}
 	slices.SortFunc(all, func(a, b supervision) int { return cmp.Or(rank(a)-rank(b), cmp.Compare(b.card.At, a.card.At)) })
 	out := meeting.BriefList{Items: []meeting.BriefMatter{}, Total: int64(len(all))}
@@ -189,7 +190,7 @@ func (w *briefing) supervisionOf(f lookup.Found) (last []supervision) {
 			last = nil
 		}
 	}
-	for _, e := range records.UnansweredCards(f.Def, f.Record) {
+	for _, e := range status.UnansweredCards(f.Def, f.Record) {
 		if last != nil && e.Op == last[0].card.Op {
 			last[0].due = records.AnswerDue(w.view.Policy.Calendar, e)
 		}
@@ -210,7 +211,7 @@ func (w *briefing) nameSupervised(s supervision) (out meeting.BriefMatter, err e
 	if out, err = w.name(s.Found, row); err != nil {
 		return out, err
 	}
-	_, resolved := records.ResultOf(s.Def, s.Record)
+	_, resolved := status.ResultOf(s.Def, s.Record)
 	switch due := timeOf(clock.DayOf(s.due - 1)); {
 	case row.Closed && resolved:
 		out.Tone = toneDone
@@ -224,6 +225,9 @@ func (w *briefing) nameSupervised(s supervision) (out meeting.BriefMatter, err e
 	}
 	if out.Demand, err = w.noteOf(s.Found, s.card); err == nil && s.answer.At > 0 {
 		out.Answer, err = w.noteOf(s.Found, s.answer)
+	}
+	if out.Title == "" && out.Demand != "" && strings.HasPrefix(out.Demand, row.Title) { // A decision of the meeting is its own demand.
+		out.Title = row.Title
 	}
 	if out.Demand == out.Title {
 		out.Demand = ""

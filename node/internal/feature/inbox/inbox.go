@@ -20,8 +20,8 @@ import (
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/app"
 	"github.com/fengqiao/fengqiao/node/internal/core/policy"
-	"github.com/fengqiao/fengqiao/node/internal/core/records"
 	"github.com/fengqiao/fengqiao/node/internal/core/route"
+	"github.com/fengqiao/fengqiao/node/internal/core/status"
 	"github.com/fengqiao/fengqiao/node/internal/core/view"
 )
 
@@ -163,7 +163,7 @@ func (b *service) gather(c *route.Call, v *view.Viewer, out *Inbox) (rows []*vie
 			row := &found[i]
 			row.Source = source.ID
 			if f := row.Matter; f != nil {
-				row.Pinned = row.Pinned || records.Runs(f.Def, f.Record)
+				row.Pinned = row.Pinned || status.Runs(f.Def, f.Record)
 			}
 			at, known := places[row.Key]
 			if row.Action.Title == "" && row.Fill == nil { // A row without a button keeps that of the row it replaces.

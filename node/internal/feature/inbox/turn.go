@@ -9,6 +9,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/core/lookup"
 	"github.com/fengqiao/fengqiao/node/internal/core/policy"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
+	"github.com/fengqiao/fengqiao/node/internal/core/status"
 	"github.com/fengqiao/fengqiao/node/internal/core/view"
 	"github.com/fengqiao/fengqiao/node/internal/model/incident"
 )
@@ -24,7 +25,7 @@ const (
 
 // row returns what a matter asks of the reader. Its group is empty if it asks nothing.
 func (m *reader) row(f lookup.Found) (row view.InboxRow, err error) {
-	if records.IsOpen(f.Def, f.Record) {
+	if status.IsOpen(f.Def, f.Record) {
 		if row = m.approval(f); m.awaitsArrival(f) && (m.desk || row.Group == "") {
 			return view.InboxRow{Group: view.GroupSent, Fill: m.fillSent}, nil
 		}
@@ -40,7 +41,7 @@ func (m *reader) row(f lookup.Found) (row view.InboxRow, err error) {
 			}
 		}
 	}
-	if row.Group != "" && row.Group != view.GroupApprove && records.Runs(f.Def, f.Record) {
+	if row.Group != "" && row.Group != view.GroupApprove && status.Runs(f.Def, f.Record) {
 		row.Group = view.GroupEmergency
 		return row, nil
 	}

@@ -11,6 +11,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/core/matter"
 	"github.com/fengqiao/fengqiao/node/internal/core/policy"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
+	"github.com/fengqiao/fengqiao/node/internal/core/status"
 	"github.com/fengqiao/fengqiao/node/internal/core/view"
 )
 
@@ -35,7 +36,7 @@ func referral(p *policy.Policy, tenant string) (in matter.Input, staffed bool) {
 }
 
 func awaitsReferral(p *policy.Policy, def *domain.Definition, r *domain.Record) bool {
-	return def.ID == records.KindLegalAid && def.Level < levelOwn && records.IsOpen(def, r) && !domain.Accuses(def, r) &&
+	return def.ID == records.KindLegalAid && def.Level < levelOwn && status.IsOpen(def, r) && !domain.Accuses(def, r) &&
 		len(p.JusticeOfficers(r.Custodian)) > 0 && !p.JusticeHandles(def, r)
 }
 

@@ -10,6 +10,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/core/audit"
 	"github.com/fengqiao/fengqiao/node/internal/core/catalog"
+	"github.com/fengqiao/fengqiao/node/internal/core/status"
 	"github.com/fengqiao/fengqiao/node/internal/core/policy"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
 )
@@ -19,7 +20,7 @@ func (b *MasterData) Catalogue() (api.Catalogue, error) {
 	p := b.app.Node.Policy()
 	out := api.Catalogue{Version: fmt.Sprint(p.Version), Tables: map[string][]api.Option{}}
 	for _, def := range p.Kinds() {
-		out.Kinds = append(out.Kinds, def)
+		out.Kinds = append(out.Kinds, status.WithPhases(def))
 		full, initials := catalog.Spell(def.Title.In("zh"))
 		out.Tables["kind"] = append(
 			out.Tables["kind"],

@@ -16,6 +16,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
 	"github.com/fengqiao/fengqiao/node/internal/core/released"
 	"github.com/fengqiao/fengqiao/node/internal/core/route"
+	"github.com/fengqiao/fengqiao/node/internal/core/status"
 	"github.com/fengqiao/fengqiao/node/internal/lib/errs"
 	"github.com/fengqiao/fengqiao/node/internal/lib/seal"
 	"github.com/fengqiao/fengqiao/node/internal/lib/sheet"
@@ -172,7 +173,7 @@ func (v *viewer) codedTexts(f lookup.Found, row api.RecordRow) (texts []exportTe
 	}
 	for _, coded := range []string{row.Number, row.Heading, row.KindTitle, row.TypeText, row.StateTitle, left, due, row.CustodianName,
 		v.view.Policy.Name(row.Village), row.UnitName, row.SourceText, v.view.Label("urgency", row.Urgency),
-		"", "", created, timeText(records.ClosedAt(f.Def, f.Record))} {
+		"", "", created, timeText(status.ClosedAt(f.Def, f.Record))} {
 		texts = append(texts, released.Coded[released.Export](coded))
 	}
 	return texts

@@ -15,6 +15,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/core/protection"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
 	"github.com/fengqiao/fengqiao/node/internal/core/released"
+	"github.com/fengqiao/fengqiao/node/internal/core/status"
 	"github.com/fengqiao/fengqiao/node/internal/core/view"
 	"github.com/fengqiao/fengqiao/node/internal/lib/errs"
 	"github.com/fengqiao/fengqiao/node/internal/lib/topic"
@@ -34,7 +35,7 @@ func (v *viewer) workTexts(f lookup.Found, title exportText) ([]exportText, erro
 		return nil, err
 	}
 	var words exportText
-	result, stands := records.ResultOf(worked.Def, worked.Record)
+	result, stands := status.ResultOf(worked.Def, worked.Record)
 	if stands && !result.Checked {
 		words = released.Say[released.Export](v.view.Lang, "（待核实）", "(not yet checked)")
 	} else if stands {
@@ -71,7 +72,7 @@ func (v *viewer) exportedWords(f lookup.Found) (outward.Outgoing[released.Export
 }
 
 // checkedResult returns the answer of the matter in which the work on f was done. Without one, the centre's own words count.
-func (v *viewer) checkedResult(f, worked lookup.Found, result records.Result) (exportText, error) {
+func (v *viewer) checkedResult(f, worked lookup.Found, result status.Result) (exportText, error) {
 	def, r := worked.Def, worked.Record
 	said, err := v.exportedWords(worked)
 	if err != nil {
@@ -93,7 +94,7 @@ func (v *viewer) checkedResult(f, worked lookup.Found, result records.Result) (e
 
 // isResultOfCentre reports whether the centre typed or imported the words of a result. It also holds for words that were verified
 // under an earlier release, whose check had no text for outsiders and left no mark.
-func isResultOfCentre(f lookup.Found, result records.Result) bool {
+func isResultOfCentre(f lookup.Found, result status.Result) bool {
 	written := result.Step
 	if words, has := result.Text(f.Def, f.Record); has && words.Path != domain.InNote {
 		written, _ = records.LastChange(f.Record, words.Path)
@@ -140,7 +141,7 @@ func isCaseText(def *domain.Definition, path string) bool {
 }
 
 // resultOf says a result. One without words is named by its outcome or its state.
-func (v *viewer) resultOf(f lookup.Found, result records.Result) (text string, err error) {
+func (v *viewer) resultOf(f lookup.Found, result status.Result) (text string, err error) {
 	def, r := f.Def, f.Record
 	if !v.readsText(f) {
 		text = v.view.FieldText(def, def.Search.Outcome, r.Open[def.Search.Outcome])

@@ -11,6 +11,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/core/lookup"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
+	"github.com/fengqiao/fengqiao/node/internal/core/status"
 	"github.com/fengqiao/fengqiao/node/internal/core/view"
 	"github.com/fengqiao/fengqiao/node/internal/lib/topic"
 	"github.com/fengqiao/fengqiao/node/internal/model/facets"
@@ -29,7 +30,7 @@ const codeSeparator = "\x00"
 
 func traitsOf(f lookup.Found, topic string) unique.Handle[traits] {
 	def, r := f.Def, f.Record
-	t := traits{def: def, unit: records.Unit(def, r), turn: records.Turn(r), source: r.Text(view.SourceField(def)), topic: topic}
+	t := traits{def: def, unit: status.Unit(def, r), turn: status.Turn(r), source: r.Text(view.SourceField(def)), topic: topic}
 	for facet, codes := range facets.Of(def, r) {
 		t.codes[facet] = strings.Join(codes, codeSeparator)
 	}

@@ -15,6 +15,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/core/lookup"
 	"github.com/fengqiao/fengqiao/node/internal/core/policy"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
+	"github.com/fengqiao/fengqiao/node/internal/core/status"
 	"github.com/fengqiao/fengqiao/node/internal/core/view"
 	"github.com/fengqiao/fengqiao/node/internal/model/facets"
 )
@@ -189,10 +190,10 @@ func (s *selection) takes(f lookup.Found) (bool, error) {
 		lacks(want.Outcome, values[facets.Outcome]...),
 		lacks(want.Mediator, values[facets.Mediator]...),
 		lacks(want.Typical, values[facets.Typical]...),
-		want.Holder != "" && !slices.Contains(s.unitsOf(records.Unit(def, r), records.Turn(r)), want.Holder),
+		want.Holder != "" && !slices.Contains(s.unitsOf(status.Unit(def, r), status.Turn(r)), want.Holder),
 		want.Kind != "" && !slices.Contains(parts(want.Kind), def.ID),
 		want.State != "" && !slices.Contains(parts(want.State), r.State),
-		want.Open == "false" && records.IsOpen(def, r),
+		want.Open == "false" && status.IsOpen(def, r),
 		want.Topic == "disputes" && !isDispute(def, r),
 		want.Topic == "responsible" && !slices.Contains(r.List("responsible"), s.view.Caller.User.String()):
 		return false, nil
@@ -227,7 +228,7 @@ func isDispute(def *domain.Definition, r *domain.Record) bool {
 // dueOf is when the first running clock of an open matter ends, or records.NoDue.
 func (v *viewer) dueOf(f lookup.Found) (int64, error) {
 	due := int64(records.NoDue)
-	if !records.IsOpen(f.Def, f.Record) {
+	if !status.IsOpen(f.Def, f.Record) {
 		return due, nil
 	}
 	deadlines, err := v.app.Records.Deadlines(v.view.Policy, f.Def, f.Record)

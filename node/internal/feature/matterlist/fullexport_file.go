@@ -16,8 +16,8 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/core/lookup"
 	"github.com/fengqiao/fengqiao/node/internal/core/policy"
 	"github.com/fengqiao/fengqiao/node/internal/core/protection"
-	"github.com/fengqiao/fengqiao/node/internal/core/records"
 	"github.com/fengqiao/fengqiao/node/internal/core/route"
+	"github.com/fengqiao/fengqiao/node/internal/core/status"
 	"github.com/fengqiao/fengqiao/node/internal/core/view"
 	"github.com/fengqiao/fengqiao/node/internal/lib/errs"
 	"github.com/fengqiao/fengqiao/node/internal/lib/seal"
@@ -150,8 +150,8 @@ func (v *viewer) addWords(cells []sheet.Cell, f lookup.Found, row api.RecordRow)
 			return err
 		}
 		words[cellComplaint] = cmp.Or(description, row.Title) // A short call has only its title.
-		_, replaced := records.Replacement(f.Record)
-		if result, stands := records.ResultOf(f.Def, f.Record); stands && !replaced {
+		_, replaced := status.Replacement(f.Record)
+		if result, stands := status.ResultOf(f.Def, f.Record); stands && !replaced {
 			if words[cellResult], err = v.resultOf(f, result); err != nil {
 				return err
 			}

@@ -9,8 +9,8 @@ import (
 	"github.com/fengqiao/fengqiao/node/api"
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/core/lookup"
-	"github.com/fengqiao/fengqiao/node/internal/core/records"
 	"github.com/fengqiao/fengqiao/node/internal/core/route"
+	"github.com/fengqiao/fengqiao/node/internal/core/status"
 	"github.com/fengqiao/fengqiao/node/internal/lib/errs"
 )
 
@@ -35,7 +35,7 @@ func (b *lists) list(c *route.Call, in ListQuery) (MatterList, error) {
 		if err := counts.add(s.view, f); err != nil {
 			return err
 		}
-		if domain.Accuses(f.Def, f.Record) && !f.Withheld || records.Mistaken(f.Record) && !records.IsOpen(f.Def, f.Record) {
+		if domain.Accuses(f.Def, f.Record) && !f.Withheld || status.Mistaken(f.Record) && !status.IsOpen(f.Def, f.Record) {
 			out.Uncounted++
 		}
 		if !in.Places {

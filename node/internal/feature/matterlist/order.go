@@ -11,6 +11,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/core/catalog"
 	"github.com/fengqiao/fengqiao/node/internal/core/lookup"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
+	"github.com/fengqiao/fengqiao/node/internal/core/status"
 	"github.com/fengqiao/fengqiao/node/internal/core/view"
 	"github.com/fengqiao/fengqiao/node/internal/lib/topic"
 )
@@ -70,7 +71,7 @@ func (o *listOrder) keyOf(f lookup.Found) (key sortKey, err error) {
 		key.text = o.spell(name)
 		return key, err
 	case "state":
-		if key.number, key.text = 1, o.spell(o.view.StateTitle(def, r.State)); !records.IsOpen(def, r) {
+		if key.number, key.text = 1, o.spell(o.view.StateTitle(def, r.State)); !status.IsOpen(def, r) {
 			key.number = 2
 		}
 	case "due":

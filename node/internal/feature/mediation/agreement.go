@@ -10,6 +10,7 @@ import (
 
 	"github.com/fengqiao/fengqiao/node/internal/core/agreements"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
+	"github.com/fengqiao/fengqiao/node/internal/core/status"
 )
 
 const (
@@ -34,7 +35,7 @@ func (p *plan) agreement() {
 func (p *plan) agreementOn(on string) {
 	p.require(pathTerms)
 	all := agreements.Of(p.def, p.record)
-	if _, given := p.given[pathTerms]; !given && all.Last().Typed && !all.Drafted && records.AwaitsOutcome(p.record.State) {
+	if _, given := p.given[pathTerms]; !given && all.Last().Typed && !all.Drafted && status.AwaitsOutcome(p.record.State) {
 		p.wrong.Add(pathTerms, "required", "请填写新协议的内容", "Fill in the terms of the new agreement.")
 	}
 	p.require("performance_kind")

@@ -18,6 +18,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/core/matter"
 	"github.com/fengqiao/fengqiao/node/internal/core/policy"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
+	"github.com/fengqiao/fengqiao/node/internal/core/status"
 	"github.com/fengqiao/fengqiao/node/internal/core/view"
 	"github.com/fengqiao/fengqiao/node/internal/lib/errs"
 )
@@ -45,7 +46,7 @@ func (s *service) registerCheck(reg *app.Registry) {
 // mayCheck is false for the case's own mediators, who are paid for it. A leader checks a case that all justice officers mediated.
 func mayCheck(p *policy.Policy, c policy.Caller, def *domain.Definition, r *domain.Record) bool {
 	mediated := func(user envelope.RecordID) bool {
-		return slices.Contains(slices.Concat(r.List(domain.FieldAssigned), records.Mediators(r)), user.String())
+		return slices.Contains(slices.Concat(r.List(domain.FieldAssigned), status.Mediators(r)), user.String())
 	}
 	if mediated(c.User) || lookup.See(p, c.Subject, def, r).Sight < domain.SightTeam {
 		return false

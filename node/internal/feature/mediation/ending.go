@@ -10,6 +10,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/core/lookup"
 	"github.com/fengqiao/fengqiao/node/internal/core/matter"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
+	"github.com/fengqiao/fengqiao/node/internal/core/status"
 	"github.com/fengqiao/fengqiao/node/internal/core/view"
 	"github.com/fengqiao/fengqiao/node/internal/lib/errs"
 )
@@ -94,7 +95,7 @@ func awaitsRules(def *domain.Definition, r *domain.Record) bool {
 		return false
 	}
 	return slices.ContainsFunc(unmet(def, "dossier", r), func(f domain.Failed) bool {
-		isDue := f.Path == "retention" || f.Path == "documents/end_notice" || f.Path == "documents/application" && records.Mediates(def, r)
+		isDue := f.Path == "retention" || f.Path == "documents/end_notice" || f.Path == "documents/application" && status.Accepted(def, r)
 		return !isDue
 	})
 }
@@ -109,7 +110,7 @@ func hasReferrer(r *domain.Record) bool {
 func guardEnding(_ *matter.Turn, d *matter.Draft, r *domain.Record, wrong *errs.InputError) {
 	switch {
 	case r == nil || d.Def.ID != records.KindMediation || d.Step.To != records.StateSentBack && d.Step.To != records.StateCancelled:
-	case records.WasMediated(r):
+	case status.WasMediated(r):
 		wrong.Add("step", "mediated", "已经调解过，请按终止调解或当事人撤回办理",
 			"It has been mediated. Terminate it, or record a withdrawal.")
 	case d.Step.To == records.StateSentBack && !hasReferrer(r):
@@ -132,7 +133,7 @@ func entersMediation(d *matter.Draft, r *domain.Record) bool {
 
 // guardMistake refuses to add a meeting or an agreement to a case that ended as a mistake. The case would count in the figures again.
 func guardMistake(_ *matter.Turn, d *matter.Draft, r *domain.Record, wrong *errs.InputError) {
-	if r != nil && d.Def.ID == records.KindMediation && !r.Merged() && records.Mistaken(r) && entersMediation(d, r) {
+	if r != nil && d.Def.ID == records.KindMediation && !r.Merged() && status.Mistaken(r) && entersMediation(d, r) {
 		wrong.Add("step", "mistaken", "本案已按误登记撤销，不能补记调解或协议；确实调解过的，请另行登记",
 			"This case was cancelled as a mistake, so it takes no meeting or agreement. If there was one, register a new case.")
 	}
@@ -144,7 +145,7 @@ func showEnding(v *view.Viewer, f lookup.Found, out *api.Record) error {
 	case f.Def.ID != records.KindMediation || out.Dossier == nil:
 	case r.State == records.StateCancelled || r.State == records.StateSentBack:
 		out.Dossier = nil
-	case records.IsOpen(f.Def, r) && awaitsRules(f.Def, r):
+	case status.IsOpen(f.Def, r) && awaitsRules(f.Def, r):
 		why := v.Say("本案没有调解过，不必补做材料。它沿用旧版的表单，缺少这些材料不能归档。",
 			"This case was never mediated, so make no papers up. It has an older form, which cannot be filed without them.")
 		out.Dossier.Missing = []api.Missing{{Message: why}}

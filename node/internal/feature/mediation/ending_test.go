@@ -12,6 +12,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/core/matter"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
+	"github.com/fengqiao/fengqiao/node/internal/core/status"
 	"github.com/fengqiao/fengqiao/node/internal/feature/figures"
 	"github.com/fengqiao/fengqiao/node/internal/feature/inbox"
 	"github.com/fengqiao/fengqiao/node/internal/testkit/apptest"
@@ -148,7 +149,7 @@ func TestAnEndingThatIsUntrueIsRefused(t *testing.T) {
 		}
 		d.take("session", matter.Input{Fields: d.meeting(records.Itoa(int64(len(d.MustRecord(d.id).Items("sessions")))), "none")})
 	}
-	if d.end(endingForm("withdraw", "mistake")); records.Mistaken(d.MustRecord(d.id)) {
+	if d.end(endingForm("withdraw", "mistake")); status.Mistaken(d.MustRecord(d.id)) {
 		t.Error("a failed mediation has left the figures")
 	}
 }

@@ -15,6 +15,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/core/matter"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
 	"github.com/fengqiao/fengqiao/node/internal/core/route"
+	"github.com/fengqiao/fengqiao/node/internal/core/status"
 	"github.com/fengqiao/fengqiao/node/internal/core/view"
 	"github.com/fengqiao/fengqiao/node/internal/lib/errs"
 )
@@ -121,7 +122,7 @@ func showCase(_ *view.Viewer, f lookup.Found, out *api.Record) error {
 // showEscalation says who has heard of a risk of violence. The step opens an event at the desk, and nothing reaches the police by itself.
 func showEscalation(v *view.Viewer, f lookup.Found, out *api.Record) error {
 	escalated := f.Def.ID == records.KindMediation && f.Record.Open["escalated"] == true
-	if escalated && f.Sight >= domain.SightText && records.IsOpen(f.Def, f.Record) {
+	if escalated && f.Sight >= domain.SightText && status.IsOpen(f.Def, f.Record) {
 		out.Notes = append(out.Notes, api.RecordNote{ID: "escalated", Text: v.Say(
 			"上报激化风险只通知值班室，不等于报警。有人身危险的，请直接拨打 110，并在备注里写明。",
 			"Reporting a risk of violence tells the duty desk, not the police. If somebody is in danger, call 110 and say so in a note.")})

@@ -11,6 +11,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/core/marks"
 	"github.com/fengqiao/fengqiao/node/internal/core/matter"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
+	"github.com/fengqiao/fengqiao/node/internal/core/status"
 	"github.com/fengqiao/fengqiao/node/internal/lib/errs"
 )
 
@@ -60,7 +61,7 @@ func (p *plan) markRepresented() {
 		for _, party := range side {
 			at := party + "represented"
 			switch may := hasElected && !elected(party) && p.text(party+"kind") != "company" && p.text(party+"agent") == ""; {
-			case may && p.value(at) == nil && records.AwaitsOutcome(p.record.State):
+			case may && p.value(at) == nil && status.AwaitsOutcome(p.record.State):
 				p.given[at], p.left[at] = true, true
 			case !may && p.value(at) == true:
 				p.given[at], p.left[at] = nil, nil

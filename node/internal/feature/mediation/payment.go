@@ -10,7 +10,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/core/agreements"
 	"github.com/fengqiao/fengqiao/node/internal/core/marks"
 	"github.com/fengqiao/fengqiao/node/internal/core/matter"
-	"github.com/fengqiao/fengqiao/node/internal/core/records"
+	"github.com/fengqiao/fengqiao/node/internal/core/status"
 )
 
 // payment files the proof of a payment, and brings the instalments and the deadline up to date.
@@ -87,7 +87,7 @@ func amendment(mark marks.Mark, fields values) matter.Input {
 func afterProof(d *matter.Draft, r *domain.Record) values {
 	e, after := entryOf(d, r), r.Clone()
 	document, item := agreements.DocumentOf(d.Def, e)
-	if marks.OfAny(e) != "" || records.AwaitsOutcome(r.State) || !records.IsOpen(d.Def, r) || r.Has("performed_on") ||
+	if marks.OfAny(e) != "" || status.AwaitsOutcome(r.State) || !status.IsOpen(d.Def, r) || r.Has("performed_on") ||
 		document != agreements.DocProof && !agreements.ChangesUnder(e, "documents/"+agreements.DocProof+"/") {
 		return nil
 	}

@@ -10,6 +10,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/core/agreements"
 	"github.com/fengqiao/fengqiao/node/internal/core/lookup"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
+	"github.com/fengqiao/fengqiao/node/internal/core/status"
 	"github.com/fengqiao/fengqiao/node/internal/core/view"
 	"github.com/fengqiao/fengqiao/node/internal/lib/seal"
 	"github.com/fengqiao/fengqiao/node/internal/model/letters"
@@ -22,10 +23,10 @@ func (s *service) showSettlement(v *view.Viewer, f lookup.Found, out *api.Record
 		return nil
 	}
 	all, b, shown := agreements.Of(f.Def, r), agreements.BalanceOf(f.Def, r), &api.Settlement{}
-	if len(all.Signed)+len(b.Payments) == 0 && (b.Total == 0 || !records.IsOpen(f.Def, r)) {
+	if len(all.Signed)+len(b.Payments) == 0 && (b.Total == 0 || !status.IsOpen(f.Def, r)) {
 		return nil
 	}
-	stands := all.Last().Typed && !records.AwaitsOutcome(r.State)
+	stands := all.Last().Typed && !status.AwaitsOutcome(r.State)
 	shown.Correctable = stands && whyFinal(f.Def, r, all.Last()).ZH == ""
 	if stands {
 		if shown.Altered, err = s.isAltered(r, all.Last()); err != nil {
@@ -83,7 +84,7 @@ func listAgreements(v *view.Viewer, f lookup.Found, all agreements.Agreements, s
 // the step that records the signatures shows them for checking.
 func showInForce(v *view.Viewer, f lookup.Found, out *api.Record) error {
 	paths := agreements.DraftPaths(f.Def, f.Record)
-	if len(paths) == 0 || records.AwaitsOutcome(f.Record.State) {
+	if len(paths) == 0 || status.AwaitsOutcome(f.Record.State) {
 		for _, path := range []string{"agreed_amount", "performance_kind", "perform_by"} {
 			if value, has := out.Fields[path]; has && slices.Contains(paths, path) {
 				value.Text += v.Say("（未签字）", " (not signed)")

@@ -14,6 +14,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/core/matter"
 	"github.com/fengqiao/fengqiao/node/internal/core/policy"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
+	"github.com/fengqiao/fengqiao/node/internal/core/status"
 	"github.com/fengqiao/fengqiao/node/internal/lib/errs"
 	"github.com/fengqiao/fengqiao/node/internal/model/letters"
 )
@@ -25,7 +26,7 @@ func whyFinal(def *domain.Definition, r *domain.Record, last agreements.Agreemen
 	switch {
 	case last.BeforeCourt():
 		return domain.Text{ZH: "这份协议已交法院确认，不能再更正", EN: "This agreement went to the court, and cannot be corrected."}
-	case !records.IsOpen(def, r):
+	case !status.IsOpen(def, r):
 		return domain.Text{ZH: "已签字的协议不能直接改。请先退回补卷，再更正协议并重新签字",
 			EN: "A signed agreement cannot be edited. Return the dossier for completion, then have a correction signed."}
 	case r.Text("outcome") != "written":
@@ -112,7 +113,7 @@ func entryOf(d *matter.Draft, r *domain.Record) domain.Entry {
 
 // keepsSigned reports whether voiding the agreement's document would hit a text that was signed.
 func keepsSigned(r *domain.Record, all agreements.Agreements) bool {
-	return all.Last().Typed && !(all.Drafted && records.AwaitsOutcome(r.State))
+	return all.Last().Typed && !(all.Drafted && status.AwaitsOutcome(r.State))
 }
 
 // guardSigned refuses what would make the case say something else than its signed agreement, with no way to a new signature.
@@ -129,12 +130,12 @@ func guardSigned(_ *matter.Turn, d *matter.Draft, r *domain.Record, wrong *errs.
 	}
 	all := agreements.Of(d.Def, r)
 	last := all.Last()
-	stands := last.Typed && !records.AwaitsOutcome(r.State)
+	stands := last.Typed && !status.AwaitsOutcome(r.State)
 	switch why := whyFinal(d.Def, r, last); {
 	case (signs || drops) && !(stands && all.Drafted && e.Effect == domain.Amend):
 		wrong.Add("step", "no_draft", "没有待签字的更正稿", "No correction awaits signatures.")
 	case e.Step == "agree_written":
-		if len(all.Signed) > 0 && !all.Drafted && records.AwaitsOutcome(r.State) &&
+		if len(all.Signed) > 0 && !all.Drafted && status.AwaitsOutcome(r.State) &&
 			!agreements.ScannedAgreement(r, records.StandingSteps(r)[last.Step].At, math.MaxInt64) {
 			wrong.Add("step", "no_draft", "请先拟写或上传新的协议书", "Draft or upload the new agreement first.")
 		}
@@ -182,7 +183,7 @@ func (s *service) followDocument(c policy.Caller, d *matter.Draft, r *domain.Rec
 		return nil, nil
 	}
 	in := amendment(marks.Balance, afterProof(d, r))
-	if document, _ := agreements.DocumentOf(d.Def, entryOf(d, r)); document == agreements.DocAgreement && records.AwaitsOutcome(r.State) {
+	if document, _ := agreements.DocumentOf(d.Def, entryOf(d, r)); document == agreements.DocAgreement && status.AwaitsOutcome(r.State) {
 		in = amendment(marks.SignAgain, leftOver(d.Def, r))
 	}
 	if len(in.Fields) == 0 {

@@ -11,6 +11,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/core/marks"
 	"github.com/fengqiao/fengqiao/node/internal/core/matter"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
+	"github.com/fengqiao/fengqiao/node/internal/core/status"
 	"github.com/fengqiao/fengqiao/node/internal/lib/dossier"
 	"github.com/fengqiao/fengqiao/node/internal/lib/errs"
 	"github.com/fengqiao/fengqiao/node/internal/model/letters"
@@ -30,7 +31,7 @@ func (p *plan) checkTerms(on string) {
 	terms := p.text(pathTerms)
 	checkSum(terms, p.number("agreed_amount"), &p.wrong)
 	signing := cmp.Or(records.Text(p.given["documents/agreement/0/signed_on"]), on)
-	if !records.AwaitsOutcome(p.record.State) { // A correction repeats the days that have passed since the agreement.
+	if !status.AwaitsOutcome(p.record.State) { // A correction repeats the days that have passed since the agreement.
 		signing = cmp.Or(p.record.Text("agreed_on"), signing)
 	}
 	for _, m := range dueInTerms.FindAllStringSubmatch(strings.Map(fold.Rune, terms), -1) {

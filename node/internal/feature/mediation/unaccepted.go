@@ -10,6 +10,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/core/lookup"
 	"github.com/fengqiao/fengqiao/node/internal/core/matter"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
+	"github.com/fengqiao/fengqiao/node/internal/core/status"
 	"github.com/fengqiao/fengqiao/node/internal/core/view"
 	"github.com/fengqiao/fengqiao/node/internal/lib/errs"
 )
@@ -45,7 +46,7 @@ func guardSkippedAcceptance(_ *matter.Turn, d *matter.Draft, r *domain.Record, w
 
 // showSkippedAcceptance tells the team of such a case which conditions it still fails, and marks the steps that wait for them.
 func showSkippedAcceptance(v *view.Viewer, f lookup.Found, out *api.Record) error {
-	if f.Def.ID != records.KindMediation || f.Sight < domain.SightTeam || !records.IsOpen(f.Def, f.Record) {
+	if f.Def.ID != records.KindMediation || f.Sight < domain.SightTeam || !status.IsOpen(f.Def, f.Record) {
 		return nil
 	}
 	skipped := matter.SkippedConditions(f.Def, f.Record)

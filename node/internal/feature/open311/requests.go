@@ -12,6 +12,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
 	"github.com/fengqiao/fengqiao/node/internal/core/released"
+	"github.com/fengqiao/fengqiao/node/internal/core/status"
 	"github.com/fengqiao/fengqiao/node/internal/lib/errs"
 	"github.com/fengqiao/fengqiao/node/internal/model/integration"
 	"github.com/fengqiao/fengqiao/node/internal/model/outward"
@@ -255,14 +256,14 @@ func (b *Open311) updatesOf(a *asking, r *domain.Record) (out []update, err erro
 		}
 	}
 	slices.SortStableFunc(entries, func(x, y domain.Entry) int { return cmp.Compare(x.At, y.At) })
-	status := "OPEN"
+	stands := "OPEN"
 	for _, e := range entries {
 		if e.To != "" && e.To != e.From {
-			status = map[bool]string{true: "CLOSED", false: "OPEN"}[outward.Over(def, e.To)]
+			stands = map[bool]string{true: "CLOSED", false: "OPEN"}[status.PhaseOf(def, e.To).Over()]
 		}
 		if said := cmp.Or(words[e.Op].String(), outward.Progress(v.Policy, def, e).In(v.Lang)); said != "" {
 			out = append(out, update{ID: integration.ID("update", r.ID.String(), e.Op.String()).String(), Request: r.ID.String(),
-				Status: status, Updated: moment(e.At), Description: said, at: e.At})
+				Status: stands, Updated: moment(e.At), Description: said, at: e.At})
 		}
 	}
 	return out, nil

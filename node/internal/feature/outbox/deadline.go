@@ -14,6 +14,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/core/matter"
 	"github.com/fengqiao/fengqiao/node/internal/core/policy"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
+	"github.com/fengqiao/fengqiao/node/internal/core/status"
 	"github.com/fengqiao/fengqiao/node/internal/core/view"
 	"github.com/fengqiao/fengqiao/node/internal/lib/errs"
 	"github.com/fengqiao/fengqiao/node/internal/model/integration"
@@ -70,7 +71,7 @@ func (b *Outbox) followDeadline(ctx context.Context, r *domain.Record) error {
 	}
 	met := left > 0
 	if !connected { // The box sees no answer leave, so the deadline ends with the matter at the latest.
-		met = met || records.Interim(r) != nil || !records.IsOpen(def, r) || !runs && mayHaveAnswered(def, r)
+		met = met || records.Interim(r) != nil || !status.IsOpen(def, r) || !runs && mayHaveAnswered(def, r)
 	}
 	if met != runs {
 		return nil
@@ -92,7 +93,7 @@ func (b *Outbox) canTake(def *domain.Definition, r *domain.Record, id string) bo
 
 // mayResume is false for a deadline that was stopped on purpose: by an answer, or by the source.
 func mayResume(def *domain.Definition, r *domain.Record) bool {
-	return r.Has(records.FieldSourceDue) && records.IsOpen(def, r) && !slices.ContainsFunc(r.Steps, func(e domain.Entry) bool {
+	return r.Has(records.FieldSourceDue) && status.IsOpen(def, r) && !slices.ContainsFunc(r.Steps, func(e domain.Entry) bool {
 		return e.At >= roundBegan(def, r) && (e.Step == records.StepSourceStops || e.Step == integration.StepEnded)
 	})
 }
@@ -100,14 +101,14 @@ func mayResume(def *domain.Definition, r *domain.Record) bool {
 // mayHaveAnswered reports whether the desk has had a checked result in this round, which it may have passed on by hand.
 func mayHaveAnswered(def *domain.Definition, r *domain.Record) bool {
 	return slices.ContainsFunc(r.Steps, func(e domain.Entry) bool {
-		state, known := def.State(e.To)
-		return known && e.At >= roundBegan(def, r) && (state.Closed || state.Tone == "good")
+		phase := status.PhaseOf(def, e.To)
+		return e.At >= roundBegan(def, r) && (phase.Final() || phase.Over() && phase != domain.PhaseChecking)
 	})
 }
 
 // roundBegan returns when the source last asked for an answer.
 func roundBegan(def *domain.Definition, r *domain.Record) int64 {
-	for _, e := range slices.Backward(records.WithSourceClocks(def, r).Clocks) {
+	for _, e := range slices.Backward(policy.WithSourceClocks(def, r).Clocks) {
 		if e.Clock == records.ClockSource && e.Kind == domain.ClockStart {
 			return e.At
 		}
@@ -181,7 +182,7 @@ func (b *Outbox) answeredFrom(ctx context.Context, tenant string, ticket *domain
 
 // awaitsRecord reports whether the caller may record that the source got its answer in another way.
 func (b *Outbox) awaitsRecord(p *policy.Policy, c policy.Caller, def *domain.Definition, r *domain.Record) bool {
-	return r.ClockRunning(records.ClockSource) && integration.Over(def, r.State) && b.canTake(def, r, records.StepSourceStops) &&
+	return r.ClockRunning(records.ClockSource) && status.IsOver(def, r) && b.canTake(def, r, records.StepSourceStops) &&
 		answersSource(p, c, def, r)
 }
 

@@ -18,9 +18,9 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/core/policy"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
 	"github.com/fengqiao/fengqiao/node/internal/core/released"
+	"github.com/fengqiao/fengqiao/node/internal/core/status"
 	"github.com/fengqiao/fengqiao/node/internal/core/view"
 	"github.com/fengqiao/fengqiao/node/internal/lib/errs"
-	"github.com/fengqiao/fengqiao/node/internal/model/outward"
 )
 
 // A hotline wants its answer within days, and a mediation or a petition takes weeks. A converted ticket therefore gets an interim
@@ -80,10 +80,7 @@ func (b *Outbox) interimWords(r *domain.Record) (words string, accepted bool, er
 	if successor == nil || successor.Erased {
 		return "正在办理，" + rest, false, err
 	}
-	accept, hasStep := def.Step("accept")
-	accepted = !outward.Over(def, successor.State) && slices.ContainsFunc(records.StandingSteps(successor), func(e domain.Entry) bool {
-		return hasStep && e.To == accept.To || !hasStep && e.To != "lacking" && records.TakesUp(def, successor, e.Effect, e.To)
-	})
+	accepted = status.Accepted(def, successor) && !status.IsOver(def, successor)
 	switch {
 	case released.Withheld(def, successor):
 		return "正在办理，" + rest, accepted, nil
@@ -205,7 +202,7 @@ func (b *Outbox) offerInterim(v *view.Viewer, f lookup.Found, out *api.Record) e
 func (b *Outbox) interimRows(_ context.Context, v *view.Viewer) (rows []view.InboxRow, err error) {
 	err = b.app.Records.Each(records.ConvertedKey(v.Policy.TenantOfCaller(v.Caller)), 0, math.MaxInt64, func(r *domain.Record) error {
 		def, known := v.Policy.Definition(r.Definition)
-		if !known || !isConverted(r) || records.Runs(def, r) || !answersSource(v.Policy, v.Caller, def, r) {
+		if !known || !isConverted(r) || status.Runs(def, r) || !answersSource(v.Policy, v.Caller, def, r) {
 			return nil // An emergency has a row already.
 		}
 		row := view.InboxRow{Key: r.ID.String(), Group: view.GroupVerify,

@@ -13,6 +13,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
 	"github.com/fengqiao/fengqiao/node/internal/core/released"
+	"github.com/fengqiao/fengqiao/node/internal/core/status"
 	"github.com/fengqiao/fengqiao/node/internal/lib/sheet"
 	"github.com/fengqiao/fengqiao/node/internal/model/integration"
 	"github.com/fengqiao/fengqiao/node/internal/model/outward"
@@ -98,7 +99,7 @@ func (b *Outbox) itemOf(s *integration.System, id envelope.RecordID) (*item, err
 	for _, c := range s.Out() {
 		it.cells = append(it.cells, c.Cell(values))
 	}
-	ended, _ := b.integrations.Ending(def, r) // an answer after a ticket was sent back is another one
+	ended, _ := roundOf(def, r)
 	sum := sha256.Sum256(fmt.Appendf(nil, "%q%d", it.cells, ended.At))
 	if s.Sends == integration.SendsAnswers { // verifying and filing change the state, not the answer
 		sum = sha256.Sum256(fmt.Appendf(nil, "%q%d%s", values["result"], ended.At, values[keyInterim]))
@@ -128,6 +129,22 @@ func (b *Outbox) itemOf(s *integration.System, id envelope.RecordID) (*item, err
 	return it, err
 }
 
+// roundOf returns the step that tells an answer from the one that was sent before the matter was reopened.
+// Stored digests contain its time, so choosing another step would send old items again. It must never change.
+func roundOf(def *domain.Definition, r *domain.Record) (last domain.Entry, found bool) {
+	for _, e := range slices.Backward(r.Steps) {
+		if e.To == "" || e.To == e.From {
+			continue
+		}
+		phase := status.PhaseOf(def, e.To)
+		if !phase.Final() && phase != domain.PhaseChecking && status.OutcomeOf(def, e.To) != domain.Positive {
+			break
+		}
+		last, found = e, true
+	}
+	return last, found
+}
+
 // causeOf returns the operation that a system is told about. Steps that the box takes by itself on an
 // older matter, such as cards, do not make it new work.
 func (b *Outbox) causeOf(s *integration.System, r *domain.Record) (cause envelope.OpID, err error) {
@@ -151,7 +168,7 @@ func (b *Outbox) causeOf(s *integration.System, r *domain.Record) (cause envelop
 		}
 	default:
 		def, _ := b.app.Node.Policy().Definition(r.Definition)
-		if ended, done := b.integrations.Ending(def, r); done {
+		if ended, done := roundOf(def, r); done {
 			cause = ended.Op
 		}
 	}
@@ -169,14 +186,14 @@ const keyWording = "wording"
 func takesWording(c integration.Column) bool { return c.Key == "title" || c.Key == "content" }
 
 func (b *Outbox) matterFor(s *integration.System, def *domain.Definition, r *domain.Record) (map[string]integration.Text, error) {
-	if r.Custodian != s.Tenant || !slices.Contains(s.Kinds, def.ID) || r.Import != "" && !records.IsOpen(def, r) ||
+	if r.Custodian != s.Tenant || !slices.Contains(s.Kinds, def.ID) || r.Import != "" && !status.IsOpen(def, r) ||
 		released.Withheld(def, r) {
 		return nil, nil
 	}
 	if counts, err := b.app.Records.InEffect(r); err != nil || !counts {
 		return nil, err
 	}
-	if s.Sends == integration.SendsClosed && (records.Dated(r, records.ClosedAt(def, r)) < s.Since || records.IsOpen(def, r) || r.Merged()) ||
+	if s.Sends == integration.SendsClosed && (records.Dated(r, status.ClosedAt(def, r)) < s.Since || status.IsOpen(def, r) || r.Merged()) ||
 		s.Sends == integration.SendsReported && records.Dated(r, r.CreatedAt) < s.Since {
 		return nil, nil
 	}
@@ -220,7 +237,7 @@ func (b *Outbox) answerFor(s *integration.System, def *domain.Definition, r *dom
 		return nil, err
 	}
 	leadDef, _ := b.app.Node.Policy().Definition(lead.Definition)
-	if ended, _ := b.integrations.Ending(leadDef, lead); ended.Step == integration.StepEnded {
+	if result, _ := status.ResultOf(leadDef, lead); result.Step.Step == integration.StepEnded {
 		return nil, nil // the source ended it, and waits for no answer
 	}
 	withheld := released.Withheld(def, r) || released.Withheld(leadDef, lead)
@@ -247,7 +264,7 @@ func (b *Outbox) answerFor(s *integration.System, def *domain.Definition, r *dom
 		maps.Copy(values, own)
 	}
 	values["outer_number"], values["result"] = released.Confirmed[released.System](number), answer
-	if lead.State == "resolved" || lead.State == "self_resolved" { // The office's own check is none of the source's business.
+	if status.PhaseOf(leadDef, lead.State) == domain.PhaseChecking { // The office's own check is none of the source's business.
 		values["state"] = released.Constant[released.System]("已办结")
 	}
 	if !withheld {

@@ -6,7 +6,7 @@ import (
 
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/core/lookup"
-	"github.com/fengqiao/fengqiao/node/internal/core/records"
+	"github.com/fengqiao/fengqiao/node/internal/core/status"
 	"github.com/fengqiao/fengqiao/node/internal/lib/errs"
 	"github.com/fengqiao/fengqiao/node/internal/lib/printing"
 	"github.com/fengqiao/fengqiao/node/internal/model/letters"
@@ -22,7 +22,7 @@ func (v *viewer) all(f lookup.Found) (out []printing.Form, err error) {
 	switch {
 	case len(f.Def.Documents) == 0:
 		names = v.filePapers(f)
-	case !records.IsOpen(f.Def, f.Record):
+	case !status.IsOpen(f.Def, f.Record):
 		names = v.frontPapers(f.Def)
 	}
 	for _, name := range names {

@@ -7,6 +7,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/core/lookup"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
+	"github.com/fengqiao/fengqiao/node/internal/core/status"
 	"github.com/fengqiao/fengqiao/node/internal/core/view"
 	"github.com/fengqiao/fengqiao/node/internal/lib/printing"
 	"github.com/fengqiao/fengqiao/node/internal/model/letters"
@@ -24,8 +25,7 @@ func (v *viewer) asOf(e domain.Entry) *viewer {
 func (v *viewer) asEnded(f lookup.Found) *viewer {
 	then := v
 	for _, e := range slices.Backward(records.StandingSteps(f.Record)) {
-		state, known := f.Def.State(e.To)
-		if !known || !state.Closed && (f.Def.ID != records.KindMediation || records.AwaitsOutcome(e.To)) {
+		if phase := status.PhaseOf(f.Def, e.To); !phase.Final() && (f.Def.ID != records.KindMediation || !phase.Over()) {
 			break
 		}
 		then = v.asOf(e)
@@ -56,7 +56,7 @@ func (v *viewer) ofCase(f lookup.Found, id string) (out []printing.Form, err err
 
 // edition fills one wording of a document.
 func (v *viewer) edition(f lookup.Found, l letters.Letter) (printing.Form, error) {
-	e, givenUp := l.Edition, !records.AwaitsOutcome(f.Record.State) && !l.IsDraftCorrection()
+	e, givenUp := l.Edition, !status.AwaitsOutcome(f.Record.State) && !l.IsDraftCorrection()
 	filling := v.asOf(l.Entry)
 	if e.Unsigned {
 		filling = v.asEnded(f)
@@ -111,7 +111,7 @@ func (v *viewer) inDossier(f lookup.Found, doc domain.DocumentType) (forms []pri
 // noticesBefore returns the letters without a document that stand before one in the dossier. They join it with the outcome,
 // so that they are not printed again for signing.
 func (v *viewer) noticesBefore(f lookup.Found, doc domain.DocumentType) []letters.Letter {
-	if doc.ID != "rights_notice" || records.AwaitsOutcome(f.Record.State) {
+	if doc.ID != "rights_notice" || status.AwaitsOutcome(f.Record.State) {
 		return nil
 	}
 	return slices.DeleteFunc(letters.Of(v.view.Policy, f.Def, f.Record), func(l letters.Letter) bool { return l.Edition != nil })

@@ -19,6 +19,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/core/protection"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
 	"github.com/fengqiao/fengqiao/node/internal/core/released"
+	"github.com/fengqiao/fengqiao/node/internal/core/status"
 	"github.com/fengqiao/fengqiao/node/internal/lib/errs"
 	"github.com/fengqiao/fengqiao/node/internal/lib/printing"
 	"github.com/fengqiao/fengqiao/node/internal/lib/seal"
@@ -98,7 +99,7 @@ func (v *viewer) sheets(f lookup.Found, paper string) ([]printing.Form, error) {
 		return []printing.Form{s}, err
 	}
 	if at := slices.IndexFunc(f.Def.Papers, func(p domain.Paper) bool { return p.ID == paper }); at >= 0 {
-		s, err := v.asEnded(f).form(f, f.Def.Papers[at].Template, "", records.IsOpen(f.Def, f.Record))
+		s, err := v.asEnded(f).form(f, f.Def.Papers[at].Template, "", status.IsOpen(f.Def, f.Record))
 		return []printing.Form{s}, err
 	}
 	name, number, one := strings.Cut(paper, ".")
@@ -140,7 +141,7 @@ func (v *viewer) form(f lookup.Found, template, document string, draft bool) (pr
 	}
 	if t.Cover && f.Def.ID == records.KindMediation && f.Record.Has(domain.FieldAssigned) {
 		f.Record = f.Record.Clone()
-		f.Record.Open[domain.FieldAssigned] = records.Mediators(f.Record)
+		f.Record.Open[domain.FieldAssigned] = status.Mediators(f.Record)
 	}
 	p := filler{v: v, f: f, document: document, blank: document != "" && draft}
 	p.readSigned()
@@ -353,7 +354,7 @@ func (p *filler) fixed(name string) string {
 	case "$organisation":
 		return p.v.view.Policy.Name(r.Custodian)
 	case "$holder":
-		return p.v.view.Policy.Name(records.Turn(r))
+		return p.v.view.Policy.Name(status.Turn(r))
 	case "$unit":
 		name, err := p.v.view.UnitName(p.f.Def, r)
 		if err != nil {
@@ -645,9 +646,9 @@ func (p *filler) cards() []printing.Block {
 		)
 	}
 	rules := p.v.view.Policy
-	for _, e := range records.UnansweredCards(p.f.Def, p.f.Record) {
+	for _, e := range status.UnansweredCards(p.f.Def, p.f.Record) {
 		if due := records.AnswerDue(rules.Calendar, e); due > 0 {
-			b.Rows = append(b.Rows, []string{"须答复", records.ClockTime(due) + " 前", rules.Name(records.Turn(p.f.Record))})
+			b.Rows = append(b.Rows, []string{"须答复", records.ClockTime(due) + " 前", rules.Name(status.Turn(p.f.Record))})
 		}
 	}
 	if len(b.Rows) == 0 {

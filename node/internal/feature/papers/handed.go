@@ -11,6 +11,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/core/lookup"
 	"github.com/fengqiao/fengqiao/node/internal/core/marks"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
+	"github.com/fengqiao/fengqiao/node/internal/core/status"
 	"github.com/fengqiao/fengqiao/node/internal/lib/printing"
 	"github.com/fengqiao/fengqiao/node/internal/model/incident"
 	"github.com/fengqiao/fengqiao/node/internal/model/roster"
@@ -109,7 +110,7 @@ func (p *filler) stood(f lookup.Found, at int64, cried map[string]bool) []string
 // unsignedTasks counts the tasks of a response that wait for a signature, and names them with their silent units.
 // Paper lies about, so those of a restricted response are only counted.
 func (p *filler) unsignedTasks(f lookup.Found, restricted bool) string {
-	if !domain.IsResponse(f.Def) || !records.IsOpen(f.Def, f.Record) {
+	if !domain.IsResponse(f.Def) || !status.IsOpen(f.Def, f.Record) {
 		return ""
 	}
 	responses := incident.For(p.v.app, p.v.view)

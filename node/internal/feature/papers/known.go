@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
+	"github.com/fengqiao/fengqiao/node/internal/core/status"
 )
 
 // knownKeys are the values that mean the same in a document as in its matter. Others only share their key:
@@ -37,10 +38,10 @@ func (p *filler) opened() string {
 
 // closed is the day on which the case was closed. For a case that was imported as closed, it is the day its mediation ended.
 func (p *filler) closed() string {
-	if at := records.ClosedAt(p.f.Def, p.f.Record); at != 0 {
+	if at := status.ClosedAt(p.f.Def, p.f.Record); at != 0 {
 		return records.ChineseDate(at)
 	}
-	if records.IsOpen(p.f.Def, p.f.Record) {
+	if status.IsOpen(p.f.Def, p.f.Record) {
 		return ""
 	}
 	return cmp.Or(p.at("mediated_on"), p.at("agreed_on"))

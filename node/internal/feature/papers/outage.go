@@ -17,6 +17,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/core/lookup"
 	"github.com/fengqiao/fengqiao/node/internal/core/policy"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
+	"github.com/fengqiao/fengqiao/node/internal/core/status"
 	"github.com/fengqiao/fengqiao/node/internal/core/view"
 	"github.com/fengqiao/fengqiao/node/internal/lib/errs"
 	"github.com/fengqiao/fengqiao/node/internal/lib/printing"
@@ -269,7 +270,7 @@ func progress(e api.Errand) string {
 // outageRest has all else that is open.
 func (v *viewer) outageRest(ctx context.Context) ([]printing.Block, error) {
 	open, err := v.app.Records.QueryAll(ctx, v.view.Caller, view.Query{Open: true},
-		func(f lookup.Found) bool { return !records.Runs(f.Def, f.Record) })
+		func(f lookup.Found) bool { return !status.Runs(f.Def, f.Record) })
 	if err != nil {
 		return nil, err
 	}

@@ -8,6 +8,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/core/lookup"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
+	"github.com/fengqiao/fengqiao/node/internal/core/status"
 	"github.com/fengqiao/fengqiao/node/internal/lib/errs"
 	"github.com/fengqiao/fengqiao/node/internal/lib/printing"
 	"github.com/fengqiao/fengqiao/node/internal/model/incident"
@@ -36,7 +37,7 @@ func reportTitle(f lookup.Found, paper string) (string, bool) {
 	default:
 		return "", false
 	}
-	if !records.IsOpen(f.Def, f.Record) {
+	if !status.IsOpen(f.Def, f.Record) {
 		return finalReport, true
 	}
 	reached := func(e domain.Entry) bool { return e.Step == domain.StepReceived || e.Step == domain.StepPhoned }

@@ -13,6 +13,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/core/matter"
 	"github.com/fengqiao/fengqiao/node/internal/core/policy"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
+	"github.com/fengqiao/fengqiao/node/internal/core/status"
 	"github.com/fengqiao/fengqiao/node/internal/lib/errs"
 )
 
@@ -38,9 +39,9 @@ func (q *request) kept(h *holding) (why domain.Text) {
 		return health.Say("审核人无权查看全部内容，请向承办单位申请", "The reviewer may not read all of it. The person has to ask its office.")
 	case q.asks() != typeErase:
 		return why
-	case records.IsOpen(lead.Def, lead.Record) && h.Def.Family == domain.FamilyRegister:
+	case status.IsOpen(lead.Def, lead.Record) && h.Def.Family == domain.FamilyRegister:
 		return health.Say(keptInUse, "It is in use, and can be erased once it is closed.")
-	case records.IsOpen(lead.Def, lead.Record):
+	case status.IsOpen(lead.Def, lead.Record):
 		return health.Say(keptOpen, "It is still open. The person can ask again once it is closed.")
 	case q.hasOthers(h):
 		return health.Say("还有其他当事人，须为他们保存", "It has other parties, for whom it must be kept.")

@@ -23,6 +23,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/core/policy"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
 	"github.com/fengqiao/fengqiao/node/internal/core/route"
+	"github.com/fengqiao/fengqiao/node/internal/core/status"
 	"github.com/fengqiao/fengqiao/node/internal/core/view"
 	"github.com/fengqiao/fengqiao/node/internal/lib/errs"
 	"github.com/fengqiao/fengqiao/node/internal/lib/wordset"
@@ -178,7 +179,7 @@ func (s *service) purge(ctx context.Context) (failed error) {
 	for _, tenant := range s.app.Intake.Seats() {
 		err := s.app.Records.Each(records.KeyOf("c", tenant, kindRequest), 0, math.MaxInt64, func(r *domain.Record) error {
 			def, known := p.Definition(r.Definition)
-			if !known || r.Erased || records.IsOpen(def, r) || now < purgedAt(records.ClosedAt(def, r)) {
+			if !known || r.Erased || status.IsOpen(def, r) || now < purgedAt(status.ClosedAt(def, r)) {
 				return nil
 			}
 			draft, err := s.app.Commands.DraftStep(s.app.Commands.SystemCaller(tenant), r.ID, "purge", "", matter.Input{})

@@ -9,6 +9,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/core/matter"
 	"github.com/fengqiao/fengqiao/node/internal/core/policy"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
+	"github.com/fengqiao/fengqiao/node/internal/core/status"
 	"github.com/fengqiao/fengqiao/node/internal/core/view"
 	"github.com/fengqiao/fengqiao/node/internal/lib/errs"
 	"github.com/fengqiao/fengqiao/node/internal/model/letters"
@@ -45,7 +46,7 @@ func (b *petitions) closingReason(p *policy.Policy, def *domain.Definition, r *d
 
 // guardClosing enters the reason for closing, or checks the one that was given. The core checks a claim that the period is over.
 func (b *petitions) guardClosing(p *policy.Policy, d *matter.Draft, r *domain.Record, wrong *errs.InputError) error {
-	if !records.IsOpen(d.Def, r) || answerStates[r.State] == "" {
+	if !status.IsOpen(d.Def, r) || answerStates[r.State] == "" {
 		return nil // The fold refuses it.
 	}
 	reason, err := b.closingReason(p, d.Def, matter.WithValues(r, d))
@@ -99,10 +100,10 @@ func (b *petitions) guardCorrection(p *policy.Policy, d *matter.Draft, r *domain
 		return nil
 	}
 	reason, err := b.closingReason(p, d.Def, matter.WithValues(r, d))
-	if records.IsOpen(d.Def, r) {
+	if status.IsOpen(d.Def, r) {
 		reason = ""
 	}
-	if records.Text(value) != reason || r.Text(fieldReason) == reasonWithdrawn && !records.IsOpen(d.Def, r) {
+	if records.Text(value) != reason || r.Text(fieldReason) == reasonWithdrawn && !status.IsOpen(d.Def, r) {
 		wrong.Add(fieldReason, "follows_history", "办结情形与办理经过不符。信访人申请复查复核的，直接登记申请即可",
 			"The history does not give this reason. A request for a review needs no correction.")
 	}

@@ -18,6 +18,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/core/matter"
 	"github.com/fengqiao/fengqiao/node/internal/core/policy"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
+	"github.com/fengqiao/fengqiao/node/internal/core/status"
 	"github.com/fengqiao/fengqiao/node/internal/core/view"
 	"github.com/fengqiao/fengqiao/node/internal/lib/errs"
 	"github.com/fengqiao/fengqiao/node/internal/model/letters"
@@ -41,28 +42,30 @@ func (b *petitions) mediationOf(r *domain.Record) (*mediation, error) {
 		return nil, nil
 	}
 	c, err := b.app.Records.Record(cases[len(cases)-1])
-	for err == nil && c.Merged() {
-		c, err = b.app.Records.Record(c.Parent)
+	if err == nil {
+		c, err = status.Lead(c, b.app.Records.Record)
 	}
 	if errors.Is(err, errs.ErrNotFound) {
 		return nil, nil
 	} else if err != nil {
 		return nil, err
 	}
+	def, known := b.app.Node.Policy().Definition(c.Definition)
+	if !known {
+		return nil, errs.ErrUnknownKind
+	}
 	var m mediation
 	for _, e := range records.StandingSteps(c) {
-		switch e.To {
-		case e.From, "suspended", "merged":
-		case "registered", "accepted", "assigned", "mediating":
+		switch phase := status.PhaseOf(def, e.To); {
+		case e.To == e.From, phase == domain.PhasePaused, phase == domain.PhaseMerged:
+		case !phase.Over():
 			m = mediation{}
-		case "agreed_written", "agreed_oral", "confirmation_pending", "confirmed", "performing", "performed":
+		case phase == domain.PhaseFollowUp, status.OutcomeOf(def, e.To) == domain.Positive:
 			if !m.agreed {
 				m = mediation{ended: e.At, agreed: true}
 			}
-		case "confirmation_refused", stateClosed, stateArchived: // These leave the outcome as it is.
-			if m.ended == 0 {
-				m.ended = e.At
-			}
+		case e.To == "confirmation_refused", e.To == stateClosed, e.To == stateArchived: // These leave the outcome as it is.
+			m.ended = cmp.Or(m.ended, e.At)
 		default:
 			m = mediation{ended: e.At, failure: e}
 		}
@@ -241,7 +244,7 @@ func (b *petitions) noteMediation(v *view.Viewer, f lookup.Found, out *api.Recor
 		out.Links = append(out.Links, v.Link(id, records.RelationConvertedTo)...)
 	}
 	_, answered := letters.AnswerInForce(f.Record)
-	if records.IsOpen(f.Def, f.Record) && (!answered || m.ended == 0 || m.awaitsOfficer(f.Record)) {
+	if status.IsOpen(f.Def, f.Record) && (!answered || m.ended == 0 || m.awaitsOfficer(f.Record)) {
 		out.Notes = append(out.Notes, api.RecordNote{ID: "mediation", Text: m.describe(v) + m.details(v)})
 	}
 	return nil

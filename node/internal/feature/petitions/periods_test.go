@@ -121,16 +121,56 @@ func TestAcceptingAgainGainsNoTime(t *testing.T) {
 	})
 }
 
-func TestAUnitDatesNoLetterBeforeItGotThePetition(t *testing.T) {
+func TestOnlyThePetitionOfficeEntersAnEarlierDay(t *testing.T) {
 	t.Parallel()
 	o := newOffice(t, envelope.Level)
-	r, earlier := o.step(o.receive("officer", nil), "register", nil), matter.Input{Fields: values{"accepted_on": o.today()}}
-	o.Advance(3 * day)
-	r = o.transfer(o.MustRecord(r.ID))
-	if _, err := o.Step(t.Context(), o.People["station"], r.ID, "accept", "", earlier); !fixture.RefusedAs(err, "accepted_on: too_early") {
-		t.Errorf("a notice that is older than the transfer: %v", err)
+	r := o.transfer(o.step(o.receive("officer", nil), "register", nil))
+	// dated takes a step as the unit: first with the day before, which is refused, and then with today.
+	dated := func(step, path string, fields values) {
+		t.Helper()
+		fields[path] = o.today()
+		o.Advance(day)
+		if got := o.refusal("station", r, step, matter.Input{Fields: fields}); got != "too_early" {
+			t.Errorf("%s under yesterday's date: %q", step, got)
+		}
+		fields[path] = o.today()
+		r = o.Take("station", o.MustRecord(r.ID), step, matter.Input{Fields: fields})
 	}
-	o.acceptAtUnit(r)
+	dated("accept", "accepted_on", values{})
+	r = o.Take("officer", r, "amend", matter.Input{Fields: values{"assigned": []string{o.UserID("station")}},
+		Inputs: values{"reason": "supplement"}})
+	dated("reply", "replied_on", values{"decision": "support", "reply": "已安排疏通", "basis": "信访工作条例"})
+	issued := o.today()
+	dated("serve", "served_on", values{})
+	earlier := matter.Input{Fields: values{"served_on": issued}, Inputs: values{"reason": "supplement"}}
+	if unit, office := o.refusal("station", r, "amend", earlier), o.refusal("officer", r, "amend", earlier); unit == "" || office != "" {
+		t.Errorf("correcting the day of service: the unit gets %q, and the office %q", unit, office)
+	}
+}
+
+func TestOnlyALeaderExtendsAndTheExtensionStays(t *testing.T) {
+	atEveryLevel(t, func(t *testing.T, o office) {
+		r := o.acceptAtUnit(o.transfer(o.step(o.receive("officer", nil), "register", nil)))
+		ask := matter.Input{Inputs: values{"clock": "handle", "limit": "30d", "reason": "coordination"}}
+		grant, usual := matter.Input{Inputs: values{"clock": "handle"}}, o.due(r)["handle"]
+		r = o.Take("station", r, "ask_extension", ask)
+		offered := slices.ContainsFunc(o.page("officer", r).Actions, func(a api.Action) bool { return a.Step == "extend" })
+		if got := o.refusal("officer", r, "extend", grant); got != "needs_leader" || offered {
+			t.Errorf("the petition officer extends: %q, offered: %t", got, offered)
+		}
+		r = o.Take("leader", r, "extend", grant)
+		extended := o.due(r)["handle"]
+		o.Advance(day)
+		r = o.Take("station", o.MustRecord(r.ID), "reply",
+			matter.Input{Fields: values{"decision": "support", "reply": "补发", "basis": "土地管理法", "replied_on": o.today()}})
+		r = o.Take("officer", r, "handle_again", matter.Input{Inputs: values{"reason": o.FirstCode("reopen_reason")}, Note: "依据写错"})
+		if again := o.due(r)["handle"]; again != extended || extended <= usual {
+			t.Errorf("it was due at %d, then at %d, and now at %d", usual, extended, again)
+		}
+		if got := o.refusal("station", r, "ask_extension", ask); got == "" {
+			t.Error("a second extension can be asked for")
+		}
+	})
 }
 
 func TestAnObjectionGainsNoTime(t *testing.T) {

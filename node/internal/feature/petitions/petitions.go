@@ -149,6 +149,8 @@ func (b *petitions) guard(t *matter.Turn, d *matter.Draft, r *domain.Record, wro
 	if d.Step.Effect == domain.Adopt {
 		step = records.Text(d.Values.Open[domain.InStep])
 	}
+	now, _ := b.app.Node.Now()
+	guardDays(d, r, now, wrong)
 	var err error
 	switch p := t.Policy(); step {
 	case stepClose:
@@ -163,13 +165,9 @@ func (b *petitions) guard(t *matter.Turn, d *matter.Draft, r *domain.Record, wro
 		guardEnding(step, d, r, wrong)
 	case "transfer", stepAccept, "reply":
 		stampLetter(p, d, r)
-		guardUnitsDate(p, d, r, wrong)
 	case string(domain.AskExtension), string(domain.Extend):
-		if records.NeedsNoPeriod(r, records.Text(d.Values.Open[domain.InClock])) {
-			wrong.Add("clock", "remanded", "重新办理的期限不能延长", "The period after a remand cannot be extended.")
-		}
+		guardExtension(step, d, r, wrong)
 	case stepHeard:
-		now, _ := b.app.Node.Now()
 		if why, early := notHeldYet(r, now); early {
 			wrong.Add("hearing_result", "not_held", why.ZH, why.EN)
 		}

@@ -10,6 +10,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/core/marks"
 	"github.com/fengqiao/fengqiao/node/internal/core/matter"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
+	"github.com/fengqiao/fengqiao/node/internal/core/status"
 	"github.com/fengqiao/fengqiao/node/internal/core/view"
 	"github.com/fengqiao/fengqiao/node/internal/lib/errs"
 	"github.com/fengqiao/fengqiao/node/internal/model/letters"
@@ -80,7 +81,7 @@ func isCurrent(r *domain.Record, decision domain.Entry) bool {
 }
 
 func noteRemand(v *view.Viewer, f lookup.Found, out *api.Record) {
-	if f.Record.ClockRunning(records.ClockRehandle) && records.IsOpen(f.Def, f.Record) {
+	if f.Record.ClockRunning(records.ClockRehandle) && status.IsOpen(f.Def, f.Record) {
 		out.Notes = append(out.Notes, api.RecordNote{ID: "remanded", Text: v.Say(
 			"上级已撤销原处理意见，责令重新办理。请把上级的意见书送达信访人，并重新出具处理意见。",
 			"The higher organ has set the opinion aside. Serve its letter on the petitioner, and issue a new opinion.")})

@@ -11,6 +11,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/core/matter"
 	"github.com/fengqiao/fengqiao/node/internal/core/policy"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
+	"github.com/fengqiao/fengqiao/node/internal/core/status"
 	"github.com/fengqiao/fengqiao/node/internal/core/view"
 	"github.com/fengqiao/fengqiao/node/internal/lib/errs"
 	"github.com/fengqiao/fengqiao/node/internal/model/letters"
@@ -87,7 +88,7 @@ func (x right) describe(v *view.Viewer) string {
 // guardRequest refuses the review of anything but the answer in force.
 func (b *petitions) guardRequest(p *policy.Policy, step string, d *matter.Draft, r *domain.Record, wrong *errs.InputError) error {
 	x, err := b.rightOf(p, d.Def, r)
-	if err == nil && !records.IsOpen(d.Def, r) && x.request() != step {
+	if err == nil && !status.IsOpen(d.Def, r) && x.request() != step {
 		wrong.Add("step", "nothing_to_review", "没有可以这样申请的意见", "There is no answer for which this can be requested.")
 	}
 	return err
@@ -106,7 +107,7 @@ func (b *petitions) guardMerge(p *policy.Policy, def *domain.Definition, r *doma
 // reopening returns the step of the kind in force by which the caller can enter a request on a closed petition, or nil.
 func (b *petitions) reopening(p *policy.Policy, c policy.Caller, def *domain.Definition, r *domain.Record, x right) *domain.Step {
 	now, _, known := p.Kind(records.KindPetition)
-	if !known || records.IsOpen(def, r) || r.Erased || r.Merged() || !b.app.Node.HoldsSeat(r.Custodian) ||
+	if !known || status.IsOpen(def, r) || r.Erased || r.Merged() || !b.app.Node.HoldsSeat(r.Custodian) ||
 		domain.Accuses(def, r.Bare()) && !domain.AsksAccused(def) { // The box first names the readers of such an accusation.
 		return nil
 	}
@@ -176,7 +177,7 @@ func detour(def *domain.Definition, request *domain.Step, s stage, r *domain.Rec
 
 // offerRequest gives the page of a closed petition the request that is open to the petitioner.
 func (b *petitions) offerRequest(v *view.Viewer, f lookup.Found, out *api.Record) error {
-	if records.IsOpen(f.Def, f.Record) || f.Record.Erased || f.Record.Merged() {
+	if status.IsOpen(f.Def, f.Record) || f.Record.Erased || f.Record.Merged() {
 		return nil
 	}
 	out.Actions = slices.DeleteFunc(out.Actions, func(a api.Action) bool { return a.Step == review.request() || a.Step == rereview.request() })

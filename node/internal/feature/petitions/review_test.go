@@ -8,7 +8,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/api"
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/core/matter"
-	"github.com/fengqiao/fengqiao/node/internal/core/records"
+	"github.com/fengqiao/fengqiao/node/internal/core/status"
 	"github.com/fengqiao/fengqiao/node/internal/testkit/fixture"
 )
 
@@ -102,7 +102,7 @@ func TestAnAccusationHasNoAlarmButAnEmergencys(t *testing.T) {
 			}
 		}
 		held := o.receive("officer", values{"people_count": 7, "content": "镇长收受承包商回扣八万元，要求纪委查处"})
-		if def, _ := o.Ledger.Policy.Load().Definition(held.Definition); !records.Held(def, held) {
+		if def, _ := o.Ledger.Policy.Load().Definition(held.Definition); !status.Held(def, held) {
 			t.Fatal("the accusation is not held")
 		}
 		expect("held", 0, 0)

@@ -2,10 +2,12 @@ package programs
 
 import (
 	"cmp"
+	"fmt"
+	"regexp"
 	"strconv"
-	"strings"
 	"time"
 
+	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/node/internal/core/route"
 	"github.com/fengqiao/fengqiao/node/internal/lib/errs"
 	"github.com/fengqiao/fengqiao/node/internal/model/integration"
@@ -23,36 +25,48 @@ const (
 	pollEvery   = 200 * time.Millisecond
 )
 
-// position reads a cursor. One that another store gave, as before a restore, begins again with the oldest change.
-func (b *Programs) position(cursor string) (store string, after uint64, err error) {
+// position is how far a program has read: all changes up to one, and some of the matters that the next change concerns.
+type position struct {
+	after  uint64
+	listed int
+}
+
+// cursor writes a position in the store of a name.
+func (at position) cursor(store string) string {
+	if at.listed == 0 {
+		return fmt.Sprintf("%s.%d", store, at.after)
+	}
+	return fmt.Sprintf("%s.%d.%d", store, at.after, at.listed)
+}
+
+var cursorForm = regexp.MustCompile(`^([^.]*)\.(\d{1,18})(?:\.(\d{1,6}))?$`)
+
+// positionOf reads a cursor. One that another store gave, as before a restore, begins again with the oldest change.
+func (b *Programs) positionOf(cursor string) (store string, at position, err error) {
 	generation, err := b.app.Records.Generation()
 	store = integration.ID("cursor", generation).String()
-	switch {
+	switch parts := cursorForm.FindStringSubmatch(cursor); {
 	case err != nil || cursor == "":
-		return store, 0, err
 	case cursor == "now":
-		after, err = b.app.Records.Head()
-		return store, after, err
+		at.after, err = b.app.Records.Head()
+	case parts == nil:
+		err = errs.Wrong("after", "invalid", "after 应是上次得到的 cursor，或 now", "after is the cursor of an earlier response, or now.")
+	case parts[1] == store:
+		at.after, _ = strconv.ParseUint(parts[2], 10, 64) // The pattern admits only digits.
+		at.listed, _ = strconv.Atoi(cmp.Or(parts[3], "0"))
 	}
-	of, number, _ := strings.Cut(cursor, ".")
-	if after, err = strconv.ParseUint(number, 10, 63); err != nil {
-		return "", 0, errs.Wrong("after", "invalid", "after 应是上次得到的 cursor，或 now", "after is the cursor of an earlier response, or now.")
-	}
-	if of != store {
-		after = 0
-	}
-	return store, after, nil
+	return store, at, err
 }
 
 func (b *Programs) follow(c integration.Call, _ route.None) (MatterChanges, error) {
-	store, after, err := b.position(c.Query("after"))
+	store, at, err := b.positionOf(c.Query("after"))
 	if err != nil {
 		return MatterChanges{}, err
 	}
 	timeout := time.After(time.Duration(c.Whole("wait")) * time.Second)
 	for waits := c.Whole("wait") > 0; ; {
-		page, last, err := b.readerFor(c).changesAfter(after, int(cmp.Or(c.Whole("limit"), usualPage)))
-		page.Cursor, after = store+"."+strconv.FormatUint(last, 10), last
+		page, last, err := b.readerFor(c).changesAfter(at, int(cmp.Or(c.Whole("limit"), usualPage)))
+		page.Cursor, at = last.cursor(store), last
 		if err != nil || len(page.Items) > 0 || page.More || !waits {
 			return page, err
 		}
@@ -69,25 +83,54 @@ func (b *Programs) follow(c integration.Call, _ route.None) (MatterChanges, erro
 	}
 }
 
-// changesAfter returns a page without its cursor, and the number of the last change that it covers.
-func (rd reader) changesAfter(after uint64, limit int) (page MatterChanges, last uint64, err error) {
-	changes, err := rd.app.Records.Changes(after, mostScanned)
+// changesAfter returns a page without its cursor, and the position after it.
+func (rd reader) changesAfter(at position, limit int) (page MatterChanges, last position, err error) {
+	changes, err := rd.app.Records.Changes(at.after, mostScanned)
 	if err != nil {
-		return page, after, err
+		return page, at, err
 	}
-	page.Items, page.More, last = []Matter{}, len(changes) == mostScanned, after
+	page.Items, page.More, last = []Matter{}, len(changes) == mostScanned, at
+	seen := map[envelope.RecordID]bool{}
 	for _, change := range changes {
-		m, err := rd.read(change.Record)
+		ids, err := rd.concerned(change.Record)
 		if err != nil {
-			return page, after, err
+			return page, at, err
 		}
-		if m != nil && len(page.Items) == limit {
-			page.More = true
-			break
+		if change.N != last.after+1 { // A change that was listed in part has been replaced by a later one.
+			last = position{after: change.N - 1}
 		}
-		if last = change.N; m != nil {
-			page.Items = append(page.Items, *m)
+		for ; last.listed < len(ids); last.listed++ {
+			if seen[ids[last.listed]] {
+				continue
+			}
+			seen[ids[last.listed]] = true
+			m, err := rd.read(ids[last.listed])
+			switch {
+			case err != nil:
+				return page, at, err
+			case m != nil && len(page.Items) == limit:
+				page.More = true
+				return page, last, rd.handOut(page.Items...)
+			case m != nil:
+				page.Items = append(page.Items, *m)
+			}
 		}
+		last = position{after: change.N}
 	}
 	return page, last, rd.handOut(page.Items...)
+}
+
+// concerned returns the matters that may read differently after a record has changed: itself, and the others of its complaint,
+// which share its result and its restriction.
+func (rd reader) concerned(id envelope.RecordID) ([]envelope.RecordID, error) {
+	r, err := rd.integrations.Find(id)
+	if r == nil {
+		return nil, err
+	}
+	relatives, err := rd.app.Records.Relatives(r)
+	ids := []envelope.RecordID{id}
+	for _, relative := range relatives {
+		ids = append(ids, relative.ID)
+	}
+	return ids, err
 }

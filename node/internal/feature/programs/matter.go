@@ -8,9 +8,9 @@ import (
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/core/facts"
 	"github.com/fengqiao/fengqiao/node/internal/core/policy"
-	"github.com/fengqiao/fengqiao/node/internal/core/records"
 	"github.com/fengqiao/fengqiao/node/internal/core/released"
 	"github.com/fengqiao/fengqiao/node/internal/core/route"
+	"github.com/fengqiao/fengqiao/node/internal/core/status"
 	"github.com/fengqiao/fengqiao/node/internal/core/view"
 	"github.com/fengqiao/fengqiao/node/internal/lib/errs"
 	"github.com/fengqiao/fengqiao/node/internal/model/integration"
@@ -97,7 +97,7 @@ func (rd reader) read(id envelope.RecordID) (*Matter, error) {
 	if m.Unit, err = rd.viewer.UnitName(def, r); err != nil {
 		return nil, err
 	}
-	if next, replaced := records.Replacement(r); replaced {
+	if next, replaced := status.Replacement(r); replaced {
 		if successor, _, err := rd.readable(next); err != nil {
 			return nil, err
 		} else if successor != nil {

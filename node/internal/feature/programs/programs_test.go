@@ -395,3 +395,35 @@ func TestAuditNamesTheProgram(t *testing.T) {
 		t.Errorf("the auditor cannot choose the program: %s", people)
 	}
 }
+
+func TestFeedListsMergedMattersWhenTheirLeadChanges(t *testing.T) {
+	t.Parallel()
+	b := apptest.New(t)
+	p := issue(b, nil).approved()
+	lead := b.Take("duty", p.create("event", values{"title": "桥头路灯不亮", "type": "01"}), "accept", matter.Input{})
+	var calls []*domain.Record
+	for range 3 {
+		calls = append(calls, b.Take("duty", p.create("event", values{"title": "桥头的灯坏了", "type": "01"}), "merge_into",
+			matter.Input{Inputs: values{"record": lead.ID.String(), "reason": "same_matter"}}))
+	}
+	cursor := call[programs.MatterChanges](p, "followMatters", "after=now", nil).Cursor
+	b.Take("duty", b.MustRecord(lead.ID), "resolve", matter.Input{Fields: values{"result": "已更换灯泡"}})
+
+	var done []string
+	for more := true; more; { // The limit cuts through the matters of one change.
+		page := call[programs.MatterChanges](p, "followMatters", "limit=3&after="+cursor, nil)
+		for _, m := range page.Items {
+			if m.Done {
+				done = append(done, m.ID)
+			}
+		}
+		if cursor, more = page.Cursor, page.More; len(page.Items) > 3 {
+			t.Errorf("a page has %d matters", len(page.Items))
+		}
+	}
+	for _, r := range calls {
+		if !p.get(r).Done || !slices.Contains(done, r.ID.String()) || len(done) != 4 {
+			t.Errorf("%s is %+v, and the feed has %v as done", r.ID, p.get(r), done)
+		}
+	}
+}

@@ -11,6 +11,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/core/policy"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
 	"github.com/fengqiao/fengqiao/node/internal/core/route"
+	"github.com/fengqiao/fengqiao/node/internal/core/status"
 	"github.com/fengqiao/fengqiao/node/internal/core/view"
 )
 
@@ -140,16 +141,14 @@ func (k *keepers) ends(e *entry) bool {
 // approves reports whether an entry waits for the caller to put it in force. What
 // the whole county reads is approved by somebody who did not write it.
 func approves(c policy.Caller, def *domain.Definition, e *entry) bool {
-	state, _ := def.State(e.state)
-	if !e.open || e.from != "" || state == nil || state.Tone != "active" && len(def.Shared) == 0 {
+	if !e.open || e.from != "" || !status.PhaseOf(def, e.state).InHand() && len(def.Shared) == 0 {
 		return false
 	}
 	if len(def.Shared) > 0 && (slices.Contains(def.Shared, e.state) || slices.Contains(e.writers, c.User)) {
 		return false
 	}
 	return slices.ContainsFunc(def.Steps, func(s domain.Step) bool {
-		to, ok := def.State(s.To)
-		inForce := ok && to.Tone == "good" && len(def.Shared) == 0 || slices.Contains(def.Shared, s.To)
+		inForce := status.OutcomeOf(def, s.To) == domain.Positive && len(def.Shared) == 0 || slices.Contains(def.Shared, s.To)
 		return inForce && slices.Contains(s.From, e.state) &&
 			slices.ContainsFunc(c.Grants, func(g domain.Grant) bool { return slices.Contains(s.Roles, g.Role) })
 	})

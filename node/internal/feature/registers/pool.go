@@ -14,6 +14,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/core/catalog"
 	"github.com/fengqiao/fengqiao/node/internal/core/ledger"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
+	"github.com/fengqiao/fengqiao/node/internal/core/status"
 	"github.com/fengqiao/fengqiao/node/internal/lib/errs"
 	"github.com/fengqiao/fengqiao/node/internal/lib/seal"
 	"github.com/fengqiao/fengqiao/node/internal/lib/statute"
@@ -173,7 +174,7 @@ func (b *Registers) reread(p *pool, id envelope.RecordID, changed int64) error {
 }
 
 func (b *Registers) entryOf(def *domain.Definition, r *domain.Record) (*entry, error) {
-	e := &entry{id: r.ID, state: r.State, open: records.IsOpen(def, r), due: records.NoDue, hand: r.Reporter, created: r.CreatedAt}
+	e := &entry{id: r.ID, state: r.State, open: status.IsOpen(def, r), due: records.NoDue, hand: r.Reporter, created: r.CreatedAt}
 	for _, step := range r.Steps {
 		if !step.Actor.User.IsZero() {
 			e.hand = step.Actor.Organisation

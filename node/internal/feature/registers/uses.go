@@ -13,6 +13,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/core/policy"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
 	"github.com/fengqiao/fengqiao/node/internal/core/route"
+	"github.com/fengqiao/fengqiao/node/internal/core/status"
 	"github.com/fengqiao/fengqiao/node/internal/lib/errs"
 )
 
@@ -72,7 +73,7 @@ func (b *Registers) uses(c *route.Call, _ route.None) (UseList, error) {
 		if err != nil {
 			return out, err
 		}
-		if f.Def.ID == kindActivity && records.IsOpen(f.Def, f.Record) {
+		if f.Def.ID == kindActivity && status.IsOpen(f.Def, f.Record) {
 			out.Hours += f.Record.Int("hours")
 		}
 		if out.More = len(out.Items) == mostUses; out.More {

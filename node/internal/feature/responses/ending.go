@@ -13,6 +13,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/core/matter"
 	"github.com/fengqiao/fengqiao/node/internal/core/policy"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
+	"github.com/fengqiao/fengqiao/node/internal/core/status"
 	"github.com/fengqiao/fengqiao/node/internal/lib/errs"
 	"github.com/fengqiao/fengqiao/node/internal/model/incident"
 	"github.com/fengqiao/fengqiao/node/internal/model/integration"
@@ -90,10 +91,10 @@ func (b *Responses) keepAtDesk(c policy.Caller, end *matter.Draft, response *dom
 			return nil, err
 		}
 		def, known := p.Definition(event.Definition)
-		if !known || event.Custodian != response.Custodian || !records.IsOpen(def, event) {
+		if !known || event.Custodian != response.Custodian || !status.IsOpen(def, event) {
 			continue
 		}
-		if _, done := records.ResultOf(def, event); !done {
+		if _, done := status.ResultOf(def, event); !done {
 			d, err := b.app.Commands.DraftStep(box, id, records.StepRestate, "", in)
 			return []*matter.Draft{d}, err
 		}

@@ -12,6 +12,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/core/policy"
 	"github.com/fengqiao/fengqiao/node/internal/core/protection"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
+	"github.com/fengqiao/fengqiao/node/internal/core/status"
 	"github.com/fengqiao/fengqiao/node/internal/lib/errs"
 )
 
@@ -27,7 +28,7 @@ func (b *Responses) takeUpEvent(c policy.Caller, d *matter.Draft, response *doma
 	}
 	p := b.app.Node.Policy()
 	event, def, err := b.app.Records.Visible(p, c.Subject, id)
-	if errors.Is(err, errs.ErrNotFound) || err == nil && (def.ID != records.KindEvent || !records.IsOpen(def, event)) {
+	if errors.Is(err, errs.ErrNotFound) || err == nil && (def.ID != records.KindEvent || !status.IsOpen(def, event)) {
 		return nil, nil
 	}
 	if err != nil {

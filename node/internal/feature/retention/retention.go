@@ -23,6 +23,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/core/policy"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
 	"github.com/fengqiao/fengqiao/node/internal/core/route"
+	"github.com/fengqiao/fengqiao/node/internal/core/status"
 	"github.com/fengqiao/fengqiao/node/internal/core/store"
 	"github.com/fengqiao/fengqiao/node/internal/core/view"
 )
@@ -86,7 +87,7 @@ func yearOf(ms int64) int { return time.UnixMilli(ms).In(records.Local).Year() }
 // entryOf returns a matter's place in the proposal of a year, or nil if it has none.
 func entryOf(p *policy.Policy, r *domain.Record, year int) *entry {
 	def, known := p.Definition(r.Definition)
-	if !known || !policy.IsMatter(def) || policy.EraseStep(def) == nil || records.IsOpen(def, r) || r.Merged() {
+	if !known || !policy.IsMatter(def) || policy.EraseStep(def) == nil || status.IsOpen(def, r) || r.Merged() {
 		return nil
 	}
 	if ends, limited := lookup.RetentionEnds(def, r); !limited || year < ends {

@@ -8,6 +8,7 @@ import (
 
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
+	"github.com/fengqiao/fengqiao/node/internal/core/status"
 	"github.com/fengqiao/fengqiao/node/internal/lib/errs"
 )
 
@@ -110,7 +111,7 @@ func (t Tariff) linesOf(r *domain.Record) (out []RewardLine) {
 	})
 	switch {
 	case line.Case && agreedHere:
-		people, line.Grade = records.Mediators(r), cmp.Or(r.Text("difficulty"), "ordinary")
+		people, line.Grade = status.Mediators(r), cmp.Or(r.Text("difficulty"), "ordinary")
 	case line.Case || role != domain.RoleGridMember && role != domain.RoleVillageCadre:
 		return nil
 	case r.Open["important"] == true || records.IsEmergency(r):

@@ -13,6 +13,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/core/intake"
 	"github.com/fengqiao/fengqiao/node/internal/core/matter"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
+	"github.com/fengqiao/fengqiao/node/internal/core/status"
 	"github.com/fengqiao/fengqiao/node/internal/lib/errs"
 	"github.com/fengqiao/fengqiao/node/internal/model/integration"
 )
@@ -105,7 +106,7 @@ func (b *storms) takeAlarm(ctx context.Context, s *sensor, in observation) (*dom
 		}
 	} else if h.last != nil {
 		def, _ := b.app.Node.Policy().Definition(h.last.Definition)
-		if ended, _ := b.integrations.Ending(def, h.last); s.heard.Sub(time.UnixMilli(ended.At)) < afterEnd {
+		if result, _ := status.ResultOf(def, h.last); s.heard.Sub(time.UnixMilli(result.Step.At)) < afterEnd {
 			return h.last, "grouped", nil
 		}
 	}

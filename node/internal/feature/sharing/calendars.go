@@ -11,6 +11,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
 	"github.com/fengqiao/fengqiao/node/internal/core/released"
 	"github.com/fengqiao/fengqiao/node/internal/core/route"
+	"github.com/fengqiao/fengqiao/node/internal/core/status"
 	"github.com/fengqiao/fengqiao/node/internal/model/integration"
 	"github.com/fengqiao/fengqiao/node/internal/model/roster"
 )
@@ -66,7 +67,8 @@ func (b *Sharing) mediations(c integration.Call, _ route.None) (route.File, erro
 	out, since, p := b.calendar(c.System, "调解"), b.integrations.Now().AddDate(0, 0, -daysAhead).UnixMilli(), b.app.Node.Policy()
 	err := b.integrations.Each(c.Context, c.System.Tenant, records.KindMediation, func(r *domain.Record) (bool, error) {
 		def, _ := p.Definition(r.Definition)
-		if at := arranged(r); at != 0 && !released.Withheld(def, r) && !(b.integrations.Done(r) && at > b.integrations.Now().UnixMilli()) {
+		result, ended := status.ResultOf(def, r)
+		if at := arranged(r); at != 0 && !released.Withheld(def, r) && (!ended || at <= result.Step.At) {
 			from := time.UnixMilli(at)
 			add(out, r, from, from.Add(sessionLasts), "调解 "+r.Number).SetLocation(p.Name(r.Text("committee")))
 		}
@@ -77,7 +79,7 @@ func (b *Sharing) mediations(c integration.Call, _ route.None) (route.File, erro
 
 // arranged is the time that was agreed last, 0 for none.
 func arranged(r *domain.Record) int64 {
-	for _, e := range slices.Backward(r.Steps) {
+	for _, e := range slices.Backward(records.StandingSteps(r)) {
 		if at, is := e.Inputs["meet_at"].(int64); is {
 			return at
 		}

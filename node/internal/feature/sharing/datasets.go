@@ -15,9 +15,9 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/core/audit"
 	"github.com/fengqiao/fengqiao/node/internal/core/catalog"
 	"github.com/fengqiao/fengqiao/node/internal/core/policy"
-	"github.com/fengqiao/fengqiao/node/internal/core/records"
 	"github.com/fengqiao/fengqiao/node/internal/core/released"
 	"github.com/fengqiao/fengqiao/node/internal/core/route"
+	"github.com/fengqiao/fengqiao/node/internal/core/status"
 	"github.com/fengqiao/fengqiao/node/internal/lib/errs"
 	"github.com/fengqiao/fengqiao/node/internal/lib/sheet"
 	"github.com/fengqiao/fengqiao/node/internal/model/integration"
@@ -168,7 +168,7 @@ func (b *Sharing) export(c integration.Call, _ route.None) (route.File, error) {
 // cells is nil for a record that is not shared.
 func (b *Sharing) cells(set dataSet, def *domain.Definition, r *domain.Record) (out []sheet.Cell, err error) {
 	if counts, err := b.app.Records.InEffect(r); err != nil || !counts || released.Withheld(def, r) || policy.IsRegister(def) &&
-		!records.IsOpen(def, r) {
+		!status.IsOpen(def, r) {
 		return nil, err
 	}
 	values, err := b.integrations.Values(def, r)

@@ -31,7 +31,7 @@ func TestDataSetsAndCalendarsNameNoPartyAndNothingRestricted(t *testing.T) {
 	b.MustCreate("duty", "shelter", "", values{"title": "文化礼堂", "type": "hall", "room": int64(200), "village": fixture.Village,
 		"contact": "秘密", "phone": "13800001234"})
 	meet := time.Date(2026, 3, 4, 1, 30, 0, 0, time.UTC)
-	b.Take("mediator", b.NewDispute("秘密的排水纠纷"), "arrange", matter.Input{Inputs: values{"meet_at": meet.UnixMilli()}})
+	dispute := b.Take("mediator", b.NewDispute("秘密的排水纠纷"), "arrange", matter.Input{Inputs: values{"meet_at": meet.UnixMilli()}})
 	b.StartShift("duty")
 
 	query := "credential=" + system.Key + "&set="
@@ -45,6 +45,10 @@ func TestDataSetsAndCalendarsNameNoPartyAndNothingRestricted(t *testing.T) {
 		if !strings.Contains(got, c.want) || strings.Contains(got, "秘密") || strings.Contains(got, hidden.Number) {
 			t.Errorf("%s %s: %s", c.operation, c.set, got)
 		}
+	}
+	b.Take("mediator", dispute, "withdraw", matter.Input{Inputs: values{"reason": b.FirstCode("withdraw_reason")}})
+	if got := apptest.Call[route.File](b, "", "fetchMediationCalendar", query, nil).Body; bytes.Contains(got, []byte("DTSTART:2026")) {
+		t.Errorf("the session of a withdrawn case is announced: %s", got)
 	}
 	if err := b.Try("", "fetchDataSet", query+"mediations", nil, nil); !errors.Is(err, errs.ErrNotFound) {
 		t.Errorf("a set that was not agreed to: %v", err)

@@ -12,6 +12,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/core/policy"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
 	"github.com/fengqiao/fengqiao/node/internal/core/route"
+	"github.com/fengqiao/fengqiao/node/internal/core/status"
 )
 
 // office is one tenant's staff at one moment.
@@ -102,7 +103,7 @@ func (o *office) unfinished(id envelope.RecordID) (work, error) {
 	def, known := o.p.Definition(r.Definition)
 	switch {
 	case !known || r.Erased || r.Merged() || def.ID == records.KindShift && (r.State != "on" && r.State != "planned" || r.Int("end") <= o.now):
-	case records.IsOpen(def, r):
+	case status.IsOpen(def, r):
 		return workOf(def, r), nil
 	case domain.Accuses(def, r.Bare()):
 		return o.endedAccusation(def, r)
@@ -121,7 +122,7 @@ func (o *office) endedAccusation(def *domain.Definition, r *domain.Record) (work
 
 func (o *office) isOpen(r *domain.Record) bool {
 	def, known := o.p.Definition(r.Definition)
-	return known && records.IsOpen(def, r)
+	return known && status.IsOpen(def, r)
 }
 
 // allWork returns the tenant's open matters, shifts and grids that name anybody, and the ended accusations behind its open matters.

@@ -12,6 +12,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/core/figure"
 	"github.com/fengqiao/fengqiao/node/internal/core/matter"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
+	"github.com/fengqiao/fengqiao/node/internal/core/status"
 	"github.com/fengqiao/fengqiao/node/internal/feature/succession"
 	"github.com/fengqiao/fengqiao/node/internal/lib/errs"
 	"github.com/fengqiao/fengqiao/node/internal/testkit/apptest"
@@ -202,7 +203,7 @@ func TestWorkComesBackUnlessItWasEndedOrReassigned(t *testing.T) {
 	b.expect(reassigned, "third")
 	b.expect(joined, "mediator", "third")
 	b.expect(both, "mediator", "second")
-	if got := records.Mediators(b.MustRecord(ended.ID)); !slices.Equal(got, b.ids("second")) {
+	if got := status.Mediators(b.MustRecord(ended.ID)); !slices.Equal(got, b.ids("second")) {
 		t.Error("the ended case is not credited to the stand-in")
 	}
 	b.expectRow("second", "absence/", false)
@@ -328,7 +329,7 @@ func TestPastFiguresKeepTheirMediator(t *testing.T) {
 	b.Advance(time.Hour)
 	b.hand("leader", "mediator", "second")
 	b.expect(r, "second")
-	if !slices.Equal(records.Mediators(b.MustRecord(r.ID)), b.ids("mediator")) {
+	if !slices.Equal(status.Mediators(b.MustRecord(r.ID)), b.ids("mediator")) {
 		t.Error("the cover and the reward go to the successor")
 	}
 	query := "by=person&figure=" + figure.OfColumn("mediated") + "&from=" + b.day(0) + "&to=" + b.day(0)

@@ -8,6 +8,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/core/marks"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
+	"github.com/fengqiao/fengqiao/node/internal/core/status"
 )
 
 const (
@@ -65,10 +66,7 @@ func peopleIn(value any) []string {
 // loansOf reads the lent places from the history. A loan ends when the record does, or when another step takes its holder off.
 // The place of an accusation's reader outlasts the record's end, since its owner could otherwise never open it again.
 func loansOf(def *domain.Definition, r *domain.Record) (loans []place) {
-	closed := func(id string) bool {
-		state, known := def.State(id)
-		return known && state.Closed
-	}
+	closed := func(id string) bool { return status.PhaseOf(def, id).Final() }
 	for _, e := range records.StandingSteps(r) {
 		if said, is := marks.SuccessionOf(e); is && isAccountID(said.From) {
 			loans = nil

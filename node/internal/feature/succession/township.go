@@ -14,6 +14,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/core/matter"
 	"github.com/fengqiao/fengqiao/node/internal/core/policy"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
+	"github.com/fengqiao/fengqiao/node/internal/core/status"
 )
 
 // A closed township's matters change tenant by the county's recall, which needs nothing from its box.
@@ -150,7 +151,7 @@ func (s *service) settleIn(ctx context.Context, p *policy.Policy, from string, f
 	if len(open) == 0 {
 		return nil
 	}
-	maps.Copy(open, records.ClosureInputs(f.Def, r))
+	maps.Copy(open, status.ClosureInputs(f.Def, r))
 	return s.restating(r, from, r.Custodian, open)(ctx, policy.Caller{})
 }
 

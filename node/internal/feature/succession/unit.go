@@ -10,6 +10,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/core/policy"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
 	"github.com/fengqiao/fengqiao/node/internal/core/route"
+	"github.com/fengqiao/fengqiao/node/internal/core/status"
 	"github.com/fengqiao/fengqiao/node/internal/core/view"
 	"github.com/fengqiao/fengqiao/node/internal/lib/errs"
 )
@@ -155,7 +156,7 @@ func (s *service) listParcels(v *view.Viewer, p *policy.Policy, out *Succession,
 
 // unitWarnings says what makes this a bad moment, or a doubtful successor.
 func (s *service) unitWarnings(v *view.Viewer, to string, all []parcel) (warnings []string) {
-	if slices.ContainsFunc(all, func(x parcel) bool { return x.Def != nil && policy.IsMatter(x.Def) && records.Runs(x.Def, x.Record) }) {
+	if slices.ContainsFunc(all, func(x parcel) bool { return x.Def != nil && policy.IsMatter(x.Def) && status.Runs(x.Def, x.Record) }) {
 		warnings = append(warnings, v.Say("▲ 该单位还有特急事项或应急任务没有办完，请告知值班室。",
 			"▲ It has an emergency or an emergency task under way. Tell the desk."))
 	}

@@ -9,6 +9,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/core/matter"
 	"github.com/fengqiao/fengqiao/node/internal/core/policy"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
+	"github.com/fengqiao/fengqiao/node/internal/core/status"
 )
 
 // A notice or any other copy reaches people by their place in the tree, so they would lose it when they move to the successor.
@@ -22,7 +23,7 @@ func hasCopy(r *domain.Record, unit string) bool {
 // A restricted matter is left out, because a merger opens it to nobody.
 func lacksCopy(p *policy.Policy, from string, f lookup.Found) bool {
 	r := f.Record
-	return hasCopy(r, from) && !hasCopy(r, policy.Successor(p, from)) && policy.IsMatter(f.Def) && records.IsOpen(f.Def, r) &&
+	return hasCopy(r, from) && !hasCopy(r, policy.Successor(p, from)) && policy.IsMatter(f.Def) && status.IsOpen(f.Def, r) &&
 		!domain.Restricted(f.Def, r)
 }
 

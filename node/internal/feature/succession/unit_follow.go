@@ -14,6 +14,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/core/matter"
 	"github.com/fengqiao/fengqiao/node/internal/core/policy"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
+	"github.com/fengqiao/fengqiao/node/internal/core/status"
 )
 
 // followMergers registers what follows from a closed organisation. The consumer finishes a handover that a crash interrupted,
@@ -70,7 +71,7 @@ func (s *service) followMerger(ctx context.Context, changed *domain.Record) (fai
 	for _, from := range s.mergers(p) {
 		switch {
 		case def.ID == records.KindOrganisation && domain.Within(p, changed.Text("code"), from),
-			domain.IsResponse(def) && !records.IsOpen(def, changed),
+			domain.IsResponse(def) && !status.IsOpen(def, changed),
 			hasCopy(changed, from) && hasOpenUnits(p, from):
 			failed = errors.Join(failed, s.finishMerger(ctx, from))
 		default:
@@ -108,7 +109,7 @@ func (s *service) followRecord(ctx context.Context, p *policy.Policy, from strin
 		return err
 	}
 	def, known := p.Definition(r.Definition)
-	if !known || !records.IsOpen(def, r) || r.Erased || r.Merged() || r.Custodian != p.TenantOf(policy.Successor(p, from)) {
+	if !known || !status.IsOpen(def, r) || r.Erased || r.Merged() || r.Custodian != p.TenantOf(policy.Successor(p, from)) {
 		return nil
 	}
 	if counts, err := s.app.Records.InEffect(r); err != nil || !counts {

@@ -12,6 +12,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/core/lookup"
 	"github.com/fengqiao/fengqiao/node/internal/core/policy"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
+	"github.com/fengqiao/fengqiao/node/internal/core/status"
 	"github.com/fengqiao/fengqiao/node/internal/core/view"
 )
 
@@ -88,7 +89,7 @@ func (s *service) restrictedLeft(v *view.Viewer, from, to string) (rows []view.I
 		r := f.Record
 		offer, offers := f.Def.Step(string(domain.OfferTo))
 		protected := domain.Restricted(f.Def, r)
-		if offers && protected && r.Offer == nil && !records.Runs(f.Def, r) && v.Offers(f.Def, offer, r) {
+		if offers && protected && r.Offer == nil && !status.Runs(f.Def, r) && v.Offers(f.Def, offer, r) {
 			rows = append(rows, view.InboxRow{Key: r.ID.String(), Group: view.GroupHandle, Matter: new(v.See(f.Def, r)),
 				Progress: v.Say("本乡镇已撤并", "This township is closed"), Action: view.InboxAction{Title: offer.Title.In(v.Lang), Step: offer.ID}})
 		}

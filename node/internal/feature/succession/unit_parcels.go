@@ -15,6 +15,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/core/matter"
 	"github.com/fengqiao/fengqiao/node/internal/core/policy"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
+	"github.com/fengqiao/fengqiao/node/internal/core/status"
 	"github.com/fengqiao/fengqiao/node/internal/lib/errs"
 )
 
@@ -129,7 +130,7 @@ func (s *service) parcelsIn(p *policy.Policy, from string, f lookup.Found) (all 
 		return all
 	}
 	x := parcel{Found: f, sort: matterSort(r), move: s.passing(f, from, policy.Successor(p, from))}
-	if records.Runs(f.Def, r) {
+	if status.Runs(f.Def, r) {
 		x.sort = "emergencies"
 	}
 	_, passes := f.Def.Step(records.StepSucceed)
@@ -166,7 +167,7 @@ func owesHelp(r *domain.Record, unit string) bool {
 
 // mediates reports whether a committee has a case that has no outcome yet. Any other stays on the books of its committee.
 func mediates(r *domain.Record, committee string) bool {
-	return r.Text(domain.FieldCommittee) == committee && records.AwaitsOutcome(r.State)
+	return r.Text(domain.FieldCommittee) == committee && status.AwaitsOutcome(r.State)
 }
 
 // passing moves a matter's committee and turn. A kind without the box's step leaves the turn with the closed unit,
@@ -178,28 +179,18 @@ func (s *service) passing(f lookup.Found, from, to string) mover {
 		}
 		r := f.Record
 		if mediates(r, from) {
-			open := records.ClosureInputs(f.Def, r)
+			open := status.ClosureInputs(f.Def, r)
 			open[domain.FieldCommittee] = to
 			if r, err = s.restate(ctx, by, r, merger(from, to, open)); err != nil {
 				return err
 			}
 		}
-		if _, passes := f.Def.Step(records.StepSucceed); passes && r.Holder == from {
+		if _, passes := f.Def.Step(records.StepSucceed); passes && r.Holder == from && !status.ReturnedAstray(r) {
 			_, err = s.app.Commands.StepWith(ctx, s.app.Commands.SystemCaller(r.Custodian), r.ID, records.StepSucceed, lookup.Version(r),
-				matter.Input{Inputs: map[string]any{"to": nextHolder(r, to)}}, records.ClosureInputs(f.Def, r))
+				matter.Input{Inputs: map[string]any{"to": to}}, status.ClosureInputs(f.Def, r))
 		}
 		return err
 	}
-}
-
-// nextHolder returns the successor, unless it has just returned the matter. A return goes to the last holder, which is
-// the closed unit, so the box passes it on to the desk.
-func nextHolder(r *domain.Record, successor string) string {
-	moves := slices.DeleteFunc(slices.Clone(records.StandingSteps(r)), func(e domain.Entry) bool { return records.HandedTo(e) == "" })
-	if n := len(moves); n > 1 && moves[n-1].Step == "return" && moves[n-2].Step == records.StepSucceed {
-		return r.Custodian
-	}
-	return successor
 }
 
 func merger(from, to string, open map[string]any) change {

@@ -20,6 +20,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/core/policy"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
 	"github.com/fengqiao/fengqiao/node/internal/core/route"
+	"github.com/fengqiao/fengqiao/node/internal/core/status"
 	"github.com/fengqiao/fengqiao/node/internal/core/view"
 	"github.com/fengqiao/fengqiao/node/internal/lib/clock"
 	"github.com/fengqiao/fengqiao/node/internal/lib/errs"
@@ -53,7 +54,7 @@ func checkLimit(_ *matter.Turn, d *matter.Draft, _ *domain.Record, wrong *errs.I
 
 // pending returns the township's unanswered card that is due first. due is 0 if there is none.
 func pending(p *policy.Policy, def *domain.Definition, r *domain.Record) (card domain.Entry, due int64) {
-	for _, e := range records.UnansweredCards(def, r) {
+	for _, e := range status.UnansweredCards(def, r) {
 		at := records.AnswerDue(p.Calendar, e)
 		if p.TenantOf(e.Actor.Organisation) == r.Custodian && at > 0 && (due == 0 || at < due) {
 			card, due = e, at
@@ -64,7 +65,7 @@ func pending(p *policy.Policy, def *domain.Definition, r *domain.Record) (card d
 
 // owes reports whether the answer is the viewer's task. It is the desk's where the centre has the matter, or nobody at the unit attends.
 func owes(v *view.Viewer, r *domain.Record) bool {
-	turn := records.Turn(r)
+	turn := status.Turn(r)
 	if turn == r.Custodian || !v.Policy.Peopled(turn) {
 		return atDesk(v, r) || slices.Contains(r.List(domain.FieldAssigned), v.Caller.User.String())
 	}
@@ -132,7 +133,7 @@ func (s *service) rows(_ context.Context, v *view.Viewer) (rows []view.InboxRow,
 		}
 		r, def := f.Record, f.Def
 		card, due := pending(v.Policy, def, r)
-		if due == 0 || records.Runs(def, r) {
+		if due == 0 || status.Runs(def, r) {
 			continue
 		}
 		row := view.InboxRow{Key: id.String(), Group: view.GroupMention, DueAt: due, Stamp: fmt.Sprint(v.Now > due), Matter: &f}

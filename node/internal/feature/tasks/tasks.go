@@ -12,7 +12,9 @@ import (
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/app"
 	"github.com/fengqiao/fengqiao/node/internal/core/facts"
+	"github.com/fengqiao/fengqiao/node/internal/core/jobs"
 	"github.com/fengqiao/fengqiao/node/internal/core/matter"
+	"github.com/fengqiao/fengqiao/node/internal/core/records"
 	"github.com/fengqiao/fengqiao/node/internal/core/route"
 	"github.com/fengqiao/fengqiao/node/internal/core/view"
 	"github.com/fengqiao/fengqiao/node/internal/lib/errs"
@@ -30,6 +32,9 @@ func New(a *app.App, reg *app.Registry) {
 	task.Chats.Provide(reg, reg.Copies(matter.Copy{Outside: b.wasPassedOn}))
 	task.Standing.Provide(reg, b.standing)
 	reg.RecordSection(b.addTask)
+	reg.StepHook(app.StepHook{Companions: b.takeBackWith})
+	reg.Consumer(jobs.Consumer{Name: "tasks.returned", InTrial: true, Kinds: []string{records.KindEvent},
+		Scope: a.Intake.SeatScope, Rescan: b.eachAccepted, Handle: b.takeBack})
 	reg.AlarmRule(task.ReasonUnapplied, matter.AlarmRule{Cause: matter.UntilHeard})
 	desk := route.Right{Permission: route.Desk.Permission, Who: route.Reports.Who} // The county's desk dispatches too.
 	reg.Routes(

@@ -14,6 +14,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/core/marks"
 	"github.com/fengqiao/fengqiao/node/internal/core/matter"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
+	"github.com/fengqiao/fengqiao/node/internal/core/status"
 	"github.com/fengqiao/fengqiao/node/internal/model/integration"
 )
 
@@ -71,7 +72,7 @@ func (b *Tickets) areTwins(r, other *domain.Record) bool {
 		if !known || domain.Accuses(def, each) {
 			return false
 		}
-		if ended, _ := b.integrations.Ending(def, each); ended.Step == integration.StepEnded {
+		if result, _ := status.ResultOf(def, each); result.Step.Step == integration.StepEnded {
 			return false // Its source waits for no answer.
 		}
 	}

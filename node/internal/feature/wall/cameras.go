@@ -12,11 +12,11 @@ import (
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/app"
 	"github.com/fengqiao/fengqiao/node/internal/core/audit"
-	"github.com/fengqiao/fengqiao/node/internal/core/intake"
 	"github.com/fengqiao/fengqiao/node/internal/core/matter"
 	"github.com/fengqiao/fengqiao/node/internal/core/policy"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
 	"github.com/fengqiao/fengqiao/node/internal/core/route"
+	"github.com/fengqiao/fengqiao/node/internal/core/status"
 	"github.com/fengqiao/fengqiao/node/internal/lib/errs"
 )
 
@@ -76,7 +76,7 @@ func (b *Wall) watchedScene(c *route.Call) (*domain.Record, error) {
 		return nil, errs.ErrNotFound
 	}
 	r, def, err := b.viewer(c.Caller).runningScene(id)
-	if err != nil || intake.Over(def, r.State) {
+	if err != nil || status.IsOver(def, r) {
 		return nil, cmp.Or(err, errs.ErrNotFound)
 	}
 	return r, nil

@@ -12,6 +12,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/core/lookup"
 	"github.com/fengqiao/fengqiao/node/internal/core/marks"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
+	"github.com/fengqiao/fengqiao/node/internal/core/status"
 	"github.com/fengqiao/fengqiao/node/internal/model/incident"
 	"github.com/fengqiao/fengqiao/node/internal/model/muster"
 	"github.com/fengqiao/fengqiao/node/internal/model/rounds"
@@ -48,7 +49,7 @@ func (v *wallView) wallEmergencies(w *api.WallSnapshot, alarms []*domain.Record)
 		if err != nil {
 			return err
 		}
-		if r != nil && records.IsOpen(def, r) {
+		if r != nil && status.IsOpen(def, r) {
 			w.Incident, err = v.incidentOf(def, r, responseTo(responses, r.ID))
 			return err
 		}

@@ -13,6 +13,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
 	"github.com/fengqiao/fengqiao/node/internal/core/released"
 	"github.com/fengqiao/fengqiao/node/internal/core/route"
+	"github.com/fengqiao/fengqiao/node/internal/core/status"
 	"github.com/fengqiao/fengqiao/node/internal/lib/errs"
 	"github.com/fengqiao/fengqiao/node/internal/lib/screen"
 )
@@ -104,7 +105,7 @@ func (v *viewer) runningScene(id envelope.RecordID) (*domain.Record, *domain.Def
 		return nil, nil, err
 	}
 	def, shown, err := v.shownOnWall(r)
-	if err != nil || !shown || !records.Runs(def, r) || r.Custodian != v.app.Node.Organisation() {
+	if err != nil || !shown || !status.Runs(def, r) || r.Custodian != v.app.Node.Organisation() {
 		return nil, nil, cmp.Or(err, errs.ErrNotFound)
 	}
 	if scene, err := v.feature.sceneOf(r); scene == nil {

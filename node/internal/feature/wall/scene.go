@@ -15,6 +15,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/core/policy"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
 	"github.com/fengqiao/fengqiao/node/internal/core/released"
+	"github.com/fengqiao/fengqiao/node/internal/core/status"
 	"github.com/fengqiao/fengqiao/node/internal/core/view"
 	"github.com/fengqiao/fengqiao/node/internal/lib/errs"
 )
@@ -128,7 +129,7 @@ func (b *Wall) followed(r *domain.Record) (events []*domain.Record, withheld boo
 
 // mayShow reports whether the caller decides on the scene of a matter.
 func (b *Wall) mayShow(c policy.Caller, def *domain.Definition, r *domain.Record) bool {
-	return (records.IsEmergency(r) || def.ID == records.KindIncident) && records.Runs(def, r) && !released.Withheld(def, r) &&
+	return (records.IsEmergency(r) || def.ID == records.KindIncident) && status.Runs(def, r) && !released.Withheld(def, r) &&
 		r.Custodian == b.app.Node.Organisation() && b.app.Node.Policy().Runs(c, r.Custodian)
 }
 

@@ -16,6 +16,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/core/policy"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
 	"github.com/fengqiao/fengqiao/node/internal/core/released"
+	"github.com/fengqiao/fengqiao/node/internal/core/status"
 	"github.com/fengqiao/fengqiao/node/internal/core/view"
 	"github.com/fengqiao/fengqiao/node/internal/lib/errs"
 	"github.com/fengqiao/fengqiao/node/internal/lib/screen"
@@ -303,7 +304,7 @@ func (v *viewer) openOf(tenant, kind string) (states []api.FacetCount, total int
 	counts := map[string]int64{}
 	err = v.view.AddBy(counts, records.KeyOf("s", tenant, kind))
 	for i := range def.States {
-		if s := &def.States[i]; !s.Closed {
+		if s := &def.States[i]; !status.PhaseOf(def, s.ID).Final() {
 			states = append(states, api.FacetCount{Code: s.ID, Text: s.Title.In(v.view.Lang), Count: counts[s.ID]})
 			total += counts[s.ID]
 		}
@@ -364,7 +365,7 @@ func (v *wallView) addOverdue(s *api.WallSection, tenant string) error {
 				api.WallOverdue{ID: r.ID.String(), KindTitle: s.Title, TypeText: v.view.FieldText(def, def.Search.Type, r.Text(def.Search.Type)),
 					VillageName: v.view.Policy.Name(
 						r.Text(domain.FieldVillage),
-					), HolderName: v.view.Policy.Name(records.Turn(r)), DueAt: c.DueAt, State: c.State, ClockTitle: c.Title},
+					), HolderName: v.view.Policy.Name(status.Turn(r)), DueAt: c.DueAt, State: c.State, ClockTitle: c.Title},
 			)
 		}
 	}
@@ -465,9 +466,7 @@ func (v *viewer) wallEvent(def *domain.Definition, r *domain.Record) api.WallEve
 		Lat:        r.Int("point/lat"),
 	}
 	e.VillageName = v.view.Policy.Name(e.Village)
-	if s, ok := def.State(r.State); ok {
-		e.Tone = s.Tone
-	}
+	e.Tone, e.InHand = status.Colour(def, r.State), status.PhaseOf(def, r.State).InHand()
 	return e
 }
 

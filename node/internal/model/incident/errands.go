@@ -12,6 +12,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/core/lookup"
 	"github.com/fengqiao/fengqiao/node/internal/core/policy"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
+	"github.com/fengqiao/fengqiao/node/internal/core/status"
 	"github.com/fengqiao/fengqiao/node/internal/core/view"
 	"github.com/fengqiao/fengqiao/node/internal/lib/errs"
 )
@@ -28,7 +29,7 @@ type Away struct {
 // setOut lists the units that are on their way to an open task of a response, or
 // there.
 func (v *Viewer) setOut(f lookup.Found) (out []Away) {
-	if !domain.IsResponse(f.Def) || !records.IsOpen(f.Def, f.Record) {
+	if !domain.IsResponse(f.Def) || !status.IsOpen(f.Def, f.Record) {
 		return nil
 	}
 	for _, t := range domain.ResponseTasks(f.Record) {
@@ -57,7 +58,7 @@ const mostUnderway = 2
 // underway says in a few words who is out over an emergency or for a response, and
 // how far they have got: 应急管理站 08:33 出发.
 func (v *Viewer) underway(f lookup.Found) (string, error) {
-	if v.view.Caller.Away || f.Sight < domain.SightText || !records.Runs(f.Def, f.Record) {
+	if v.view.Caller.Away || f.Sight < domain.SightText || !status.Runs(f.Def, f.Record) {
 		return "", nil
 	}
 	var said []string
@@ -150,7 +151,7 @@ func (v *Viewer) taskErrand(e *api.Errand, a Away) error {
 // that have an open task in it: they are sent there as much.
 func (v *Viewer) TaskScene(response lookup.Found) (*api.Scene, error) {
 	r := response.Record
-	if v.view.Caller.Away || r.Custodian != v.app.Node.Organisation() || !records.IsOpen(response.Def, r) || !v.hasTask(r) {
+	if v.view.Caller.Away || r.Custodian != v.app.Node.Organisation() || !status.IsOpen(response.Def, r) || !v.hasTask(r) {
 		return nil, nil
 	}
 	for _, l := range r.Links {
@@ -161,7 +162,7 @@ func (v *Viewer) TaskScene(response lookup.Found) (*api.Scene, error) {
 		if err != nil {
 			return nil, err
 		}
-		if f.Record.Custodian != r.Custodian || !records.IsEmergency(f.Record) || !records.IsOpen(f.Def, f.Record) ||
+		if f.Record.Custodian != r.Custodian || !records.IsEmergency(f.Record) || !status.IsOpen(f.Def, f.Record) ||
 			domain.Restricted(f.Def, f.Record) {
 			continue
 		}

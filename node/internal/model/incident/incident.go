@@ -15,6 +15,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/core/lookup"
 	"github.com/fengqiao/fengqiao/node/internal/core/matter"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
+	"github.com/fengqiao/fengqiao/node/internal/core/status"
 	"github.com/fengqiao/fengqiao/node/internal/core/view"
 )
 
@@ -64,7 +65,7 @@ func Register(a *app.App, reg *app.Registry) {
 func (v *Viewer) fillRow(f lookup.Found, row *api.RecordRow) (err error) {
 	v.ownTask(f, row)
 	switch {
-	case !domain.IsResponse(f.Def) || !records.IsOpen(f.Def, f.Record):
+	case !domain.IsResponse(f.Def) || !status.IsOpen(f.Def, f.Record):
 	case f.Sight == domain.SightSummary && !domain.Restricted(f.Def, f.Record): // The county has the numbers, as on its wall.
 		counted := v.CountsByOffice(f.Def, f.Record)
 		row.Counts = &counted

@@ -15,6 +15,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/core/lookup"
 	"github.com/fengqiao/fengqiao/node/internal/core/policy"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
+	"github.com/fengqiao/fengqiao/node/internal/core/status"
 	"github.com/fengqiao/fengqiao/node/internal/core/view"
 	"github.com/fengqiao/fengqiao/node/internal/lib/clock"
 	"github.com/fengqiao/fengqiao/node/internal/model/roster"
@@ -47,7 +48,7 @@ func (v *Viewer) Response(f lookup.Found) (*api.Response, error) {
 		return nil, err
 	}
 	if place := strings.TrimSpace(v.view.Policy.Name(r.Text(domain.FieldVillage)) + " " + text.at("place")); out.Scene == nil && place != "" &&
-		!v.view.Caller.Away && records.IsOpen(def, r) && v.hasTask(r) {
+		!v.view.Caller.Away && status.IsOpen(def, r) && v.hasTask(r) {
 		out.Scene = &api.Scene{Place: place}
 	}
 	if out.Report, err = v.reportState(f, out, &text); err != nil {

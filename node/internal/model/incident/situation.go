@@ -11,6 +11,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/core/lookup"
 	"github.com/fengqiao/fengqiao/node/internal/core/policy"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
+	"github.com/fengqiao/fengqiao/node/internal/core/status"
 )
 
 // Situation is what runs in a tenant and in the townships below it. Desk, phone, wall, handover and prints all draw on it.
@@ -67,7 +68,7 @@ func (v *Viewer) SituationOf(tenant string, sight Sight) (Situation, error) {
 	s.Rank(found)
 	for _, f := range found {
 		// A notice's urgency says how soon to read it. It is no emergency of its own, and not every desk may read it.
-		if s.cried[f.Record.ID] || records.Runs(f.Def, f.Record) && f.Def.Family != domain.FamilyNotice {
+		if s.cried[f.Record.ID] || status.Runs(f.Def, f.Record) && f.Def.Family != domain.FamilyNotice {
 			s.Running = append(s.Running, f)
 		}
 		if v.isOut(f) {

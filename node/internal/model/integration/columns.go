@@ -2,7 +2,6 @@ package integration
 
 import (
 	"cmp"
-	"slices"
 	"strconv"
 	"strings"
 	"time"
@@ -12,6 +11,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/core/policy"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
 	"github.com/fengqiao/fengqiao/node/internal/core/released"
+	"github.com/fengqiao/fengqiao/node/internal/core/status"
 )
 
 // Column is a heading of another system, and what stands below it: a key, or in quotes
@@ -128,7 +128,7 @@ func (b *Service) Values(def *domain.Definition, r *domain.Record) (map[string]T
 	if lng, lat, known := v.Policy.PlaceOf(r); known {
 		out["lng"], out["lat"] = degrees(lng), degrees(lat)
 	}
-	result, done := records.ResultOf(def, r)
+	result, done := status.ResultOf(def, r)
 	if done && result.At() > 0 {
 		out["done_at"] = minute(result.At())
 	}
@@ -163,20 +163,6 @@ func (b *Service) AsEntered(def *domain.Definition, r *domain.Record, paths ...s
 		values[path] = released.Confirmed[released.System](text)
 	}
 	return values, nil
-}
-
-// Ending is the step by which the work on a matter was over.
-func (b *Service) Ending(def *domain.Definition, r *domain.Record) (last domain.Entry, done bool) {
-	for _, e := range slices.Backward(r.Steps) {
-		if e.To == "" || e.To == e.From {
-			continue
-		}
-		if !Over(def, e.To) {
-			break
-		}
-		last, done = e, true
-	}
-	return last, done
 }
 
 func minute(ms int64) string { return time.UnixMilli(ms).In(records.Local).Format("2006-01-02 15:04") }

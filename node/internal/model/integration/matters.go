@@ -10,8 +10,8 @@ import (
 
 	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/node/domain"
-	"github.com/fengqiao/fengqiao/node/internal/core/intake"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
+	"github.com/fengqiao/fengqiao/node/internal/core/status"
 	"github.com/fengqiao/fengqiao/node/internal/lib/errs"
 )
 
@@ -47,21 +47,15 @@ func (b *Service) Find(id envelope.RecordID) (*domain.Record, error) {
 }
 
 // Leading is the matter that is worked on in the place of one that was merged.
-func (b *Service) Leading(r *domain.Record) (_ *domain.Record, err error) {
-	for err == nil && r.Merged() {
-		r, err = b.app.Records.Record(r.Parent)
-	}
-	return r, err
+func (b *Service) Leading(r *domain.Record) (*domain.Record, error) {
+	return status.Lead(r, b.app.Records.Record)
 }
 
 // Done reports whether the work on a matter is over, whatever is still to be verified or filed.
 func (b *Service) Done(r *domain.Record) bool {
 	def, known := b.app.Node.Policy().Definition(r.Definition)
-	return known && Over(def, r.State)
+	return known && status.IsOver(def, r)
 }
-
-// Over reports whether the work on a matter is over in a state.
-func Over(def *domain.Definition, state string) bool { return intake.Over(def, state) }
 
 // Plain is text of another system as a field takes it, cut to a length.
 func Plain(text string, most int) string {

@@ -9,6 +9,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/core/agreements"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
+	"github.com/fengqiao/fengqiao/node/internal/core/status"
 )
 
 // A document of a dossier becomes a letter when it is filed, unless it waits to be signed with others: at the first meeting, or
@@ -57,7 +58,7 @@ func (h history) documents() []Letter {
 		d.freeze(i, e)
 	}
 	if d.agreements.Drafted {
-		corrects := d.signed > 0 && !records.AwaitsOutcome(h.record.State)
+		corrects := d.signed > 0 && !status.AwaitsOutcome(h.record.State)
 		d.addAgreement(agreements.Agreement{Number: d.agreements.NextNumber(h.record), Corrects: corrects})
 	}
 	d.address()
@@ -148,7 +149,7 @@ func (d *editions) waits(document, state string) bool {
 	case "investigation_record", "authority":
 		return false
 	}
-	return records.AwaitsOutcome(state) && (d.together || document == docOral)
+	return status.AwaitsOutcome(state) && (d.together || document == docOral)
 }
 
 // freeze fixes the unsigned documents that wait no longer after a step.

@@ -9,6 +9,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/core/protection"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
 	"github.com/fengqiao/fengqiao/node/internal/core/released"
+	"github.com/fengqiao/fengqiao/node/internal/core/status"
 	"github.com/fengqiao/fengqiao/node/internal/core/view"
 )
 
@@ -27,7 +28,7 @@ func (rd Reader) Outgoing[A released.Audience](def *domain.Definition, r *domain
 	if out.Words, err = rd.app.Records.Protection.Outgoing[A](def, r); err != nil {
 		return out, err
 	}
-	result, stands := records.ResultOf(def, r)
+	result, stands := status.ResultOf(def, r)
 	if out.Told, err = rd.Read(def, r); err != nil || !out.Told.Done() || stands && !result.Checked {
 		return out, err
 	}

@@ -6,6 +6,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/core/policy"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
+	"github.com/fengqiao/fengqiao/node/internal/core/status"
 )
 
 // outcomes are the endings that a fixed sentence tells in full, by kind and state.
@@ -67,7 +68,7 @@ func Progress(p *policy.Policy, def *domain.Definition, e domain.Entry) domain.T
 		return domain.Text{ZH: "您反映的情况不再并入另一件，已恢复单独办理", EN: "Your report was separated from the other matter, and is handled on its own"}
 	case e.To == "" || e.To == e.From || records.ReopensForReview(e):
 		return domain.Text{}
-	case def.ID == records.KindMediation && records.SaysMistake(e):
+	case def.ID == records.KindMediation && status.SaysMistake(e):
 		return domain.Text{ZH: "登记有误，已撤销", EN: "It was registered by mistake, and is cancelled"}
 	}
 	return Sentence(def, e.To)

@@ -4,8 +4,8 @@ import (
 	"slices"
 
 	"github.com/fengqiao/fengqiao/node/domain"
-	"github.com/fengqiao/fengqiao/node/internal/core/intake"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
+	"github.com/fengqiao/fengqiao/node/internal/core/status"
 )
 
 // KindHazard is the kind whose outsider is a firm.
@@ -31,19 +31,6 @@ const (
 	Reply       // Somebody writes to the citizen between two steps.
 )
 
-var mediating = []string{"registered", "accepted", "assigned", "mediating", "suspended"}
-
-// Over reports whether the work is done in a state, as outsiders see it.
-func Over(def *domain.Definition, state string) bool {
-	if state == "" || state == "merged" {
-		return false
-	}
-	if def.ID == records.KindMediation {
-		return !slices.Contains(mediating, state)
-	}
-	return intake.Over(def, state)
-}
-
 // OccasionOf classifies a step that is taken from a state.
 func OccasionOf(def *domain.Definition, step *domain.Step, from string) Occasion {
 	reply, replies := records.AnswerStep(def)
@@ -62,9 +49,9 @@ func OccasionOf(def *domain.Definition, step *domain.Step, from string) Occasion
 		return Order
 	case step.To == stateLacking:
 		return Papers
-	case Over(def, step.To) && (!Over(def, from) || step.Takes(ResultField(def))):
+	case status.PhaseOf(def, step.To).Over() && (!status.PhaseOf(def, from).Over() || step.Takes(ResultField(def))):
 		return End
-	case step.To == domain.StateConverted && !Over(def, from):
+	case step.To == domain.StateConverted && !status.PhaseOf(def, from).Over():
 		return Move
 	}
 	return None
@@ -80,7 +67,6 @@ func ResultField(def *domain.Definition) string {
 
 // AddressedInput returns the field of a step, or "note", that earlier releases gave to outsiders. It is "" if there is none.
 func AddressedInput(def *domain.Definition, step *domain.Step, occasion Occasion) string {
-	state, _ := def.State(step.To)
 	switch {
 	case occasion == Reply, occasion == FailedCheck:
 		return "note"
@@ -90,7 +76,7 @@ func AddressedInput(def *domain.Definition, step *domain.Step, occasion Occasion
 		return ""
 	case step.Takes(ResultField(def)):
 		return ResultField(def)
-	case state.Closed && state.Tone == "bad":
+	case status.IsRefusal(def, step.To):
 		return "note"
 	}
 	return ""

@@ -14,6 +14,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/core/marks"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
+	"github.com/fengqiao/fengqiao/node/internal/core/status"
 )
 
 // Text is something that was written for outsiders. Release returns its words.
@@ -128,7 +129,7 @@ func history(r *domain.Record) []domain.Entry {
 // occasionIn says what a checked or corrected text is about, by the state in which it was sent.
 func occasionIn(def *domain.Definition, state string) Occasion {
 	switch {
-	case Over(def, state), state == "merged":
+	case status.PhaseOf(def, state).Over(), status.PhaseOf(def, state) == domain.PhaseMerged:
 		return End
 	case def.ID == KindHazard:
 		return Order
@@ -138,7 +139,7 @@ func occasionIn(def *domain.Definition, state string) Occasion {
 
 func (t *Told) move(def *domain.Definition, e domain.Entry) {
 	switch {
-	case !Over(def, e.To):
+	case !status.PhaseOf(def, e.To).Over():
 		t.Ending, t.Final, t.excused = nil, nil, false
 		t.Waiting = slices.DeleteFunc(t.Waiting, isResult)
 	case t.Ending == nil:

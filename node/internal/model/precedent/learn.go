@@ -12,6 +12,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/core/ledger"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
 	"github.com/fengqiao/fengqiao/node/internal/core/released"
+	"github.com/fengqiao/fengqiao/node/internal/core/status"
 	"github.com/fengqiao/fengqiao/node/internal/lib/classify"
 )
 
@@ -66,7 +67,7 @@ func (b *Precedents) closedMatters(ctx context.Context, s subject) (out []closed
 	newest, _, _ := b.app.Node.Policy().Kind(s.kind)
 	var lists [][]byte
 	for _, state := range newest.States {
-		if state.Closed {
+		if status.PhaseOf(newest, state.ID).Final() {
 			lists = append(lists, records.KeyOf("s", s.tenant, s.kind, state.ID))
 		}
 	}
@@ -105,7 +106,7 @@ func (b *Precedents) closedMatters(ctx context.Context, s subject) (out []closed
 // Neither is what a sensor wrote or what no person ever handled, since nobody decided its type.
 func (b *Precedents) usable(r *domain.Record) (def *domain.Definition, usable bool, err error) {
 	def, known := b.app.Node.Policy().Definition(r.Definition)
-	if !known || released.Withheld(def, r) || r.Merged() || records.IsOpen(def, r) {
+	if !known || released.Withheld(def, r) || r.Merged() || status.IsOpen(def, r) {
 		return def, false, nil
 	}
 	byPerson := func(e domain.Entry) bool { return e.Actor.Role != domain.RoleBox }

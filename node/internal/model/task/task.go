@@ -12,6 +12,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/core/policy"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
 	"github.com/fengqiao/fengqiao/node/internal/core/released"
+	"github.com/fengqiao/fengqiao/node/internal/core/status"
 	"github.com/fengqiao/fengqiao/node/internal/core/view"
 )
 
@@ -94,9 +95,8 @@ func History(def *domain.Definition, r *domain.Record) (all []Task) {
 
 // follow applies a step to a running task, and reports whether the task goes on.
 func (t *Task) follow(e domain.Entry) bool {
-	state, known := t.Def.State(e.To)
 	switch {
-	case known && state.Closed:
+	case status.PhaseOf(t.Def, e.To).Final():
 		if t.Ended = true; t.Reported {
 			t.Ending = Done
 		}
@@ -126,7 +126,7 @@ func Of(def *domain.Definition, r *domain.Record) (Task, bool) {
 // Runs reports whether the unit has to work on the matter now.
 func (t Task) Runs() bool {
 	r := t.Record
-	return !t.Ended && !t.Reported && r.Holder == t.Unit && !r.Suspended && !r.Erased && !r.Refused && records.IsOpen(t.Def, r)
+	return !t.Ended && !t.Reported && r.Holder == t.Unit && !r.Suspended && !r.Erased && !r.Refused && status.IsOpen(t.Def, r)
 }
 
 // Replacements returns the steps by which the desk has replaced a link since a task was given. Undoing one revives no link.

@@ -10,6 +10,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/core/matter"
 	"github.com/fengqiao/fengqiao/node/internal/core/policy"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
+	"github.com/fengqiao/fengqiao/node/internal/core/status"
 	"github.com/fengqiao/fengqiao/node/internal/lib/errs"
 	"github.com/fengqiao/fengqiao/node/internal/lib/sheet"
 )
@@ -42,8 +43,7 @@ func stages(def *domain.Definition, create *domain.Step) []*domain.Step {
 	var out []*domain.Step
 	for i := range def.Steps {
 		s := &def.Steps[i]
-		to, known := def.State(s.To)
-		if create.ID == stepImport && known && !to.Closed && s.Effect == domain.Move &&
+		if create.ID == stepImport && s.To != "" && !status.PhaseOf(def, s.To).Final() && s.Effect == domain.Move &&
 			slices.Equal(s.From, []string{create.To}) && slices.Equal(s.Roles, []string{domain.RoleBox}) {
 			out = append(out, s)
 		}
@@ -224,7 +224,7 @@ func (l *List) tellStanding(r *domain.Record, v map[string]any) {
 	// An import hands the matter to this organisation if its stage takes one. Otherwise it only notes who did the work.
 	if slices.ContainsFunc(l.Stages, func(s *domain.Step) bool { return s.To == v[columnState] && s.Holder == domain.HolderTo }) {
 		v[columnHolder] = r.Holder
-	} else if unit := records.Unit(l.Def, r); unit != "" && unit != r.Custodian {
+	} else if unit := status.Unit(l.Def, r); unit != "" && unit != r.Custodian {
 		v[columnHolder] = unit
 	} else if v[columnState] != stageEnded {
 		v[columnHolder] = r.Holder
@@ -234,7 +234,7 @@ func (l *List) tellStanding(r *domain.Record, v map[string]any) {
 // stageOf is how an exported record stands, in the words of the list: the last
 // stage that it has reached.
 func (l *List) stageOf(r *domain.Record) string {
-	if !records.IsOpen(l.Def, r) {
+	if !status.IsOpen(l.Def, r) {
 		return stageEnded
 	}
 	at := func(state string) int {

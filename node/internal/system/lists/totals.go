@@ -11,6 +11,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/core/ledger"
 	"github.com/fengqiao/fengqiao/node/internal/core/policy"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
+	"github.com/fengqiao/fengqiao/node/internal/core/status"
 	"github.com/fengqiao/fengqiao/node/internal/lib/sheet"
 )
 
@@ -35,7 +36,7 @@ type figures struct {
 }
 
 func figuresOf(def *domain.Definition, r *domain.Record) figures {
-	out := figures{open: records.IsOpen(def, r) && len(r.Steps) > 1, at: ledger.CameUp(r), types: typesOf(def, r)}
+	out := figures{open: status.IsOpen(def, r) && len(r.Steps) > 1, at: ledger.CameUp(r), types: typesOf(def, r)}
 	out.unsince = out.open && out.at == 0
 	for i := range def.Fields {
 		if f := &def.Fields[i]; f.Type == domain.TypeMoney && r.Int(f.Key) != 0 {

@@ -15,6 +15,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/core/matter"
 	"github.com/fengqiao/fengqiao/node/internal/core/policy"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
+	"github.com/fengqiao/fengqiao/node/internal/core/status"
 	"github.com/fengqiao/fengqiao/node/internal/lib/errs"
 	"github.com/fengqiao/fengqiao/node/internal/lib/sheet"
 )
@@ -61,7 +62,7 @@ func (b *Lists) readRegister(p *policy.Policy, c policy.Caller, l *List) (*regis
 		values, err := b.Lookup.PlainValues(r, append([]string{domain.FieldTitle}, l.Def.Unique...)...)
 		switch key := records.UniqueKey(l.Def, values); {
 		case err != nil || key == "":
-		case !records.IsOpen(def, r):
+		case !status.IsOpen(def, r):
 			reg.closed[key] = true
 		case reg.open[key] == nil || r.CreatedAt < reg.open[key].CreatedAt: // Of two that boxes entered apart, the older answers.
 			reg.open[key], reg.alike[width.Fold.String(key)] = r, key

@@ -10,6 +10,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/core/lookup"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
+	"github.com/fengqiao/fengqiao/node/internal/core/status"
 	"github.com/fengqiao/fengqiao/node/internal/core/view"
 	"github.com/fengqiao/fengqiao/node/internal/lib/errs"
 	"github.com/fengqiao/fengqiao/node/internal/model/facets"
@@ -23,7 +24,7 @@ func isDigest(def *domain.Definition) bool { return def.ID == records.KindDigest
 // scopes are the caller's own with the archive: at the county its cases, and elsewhere the digests.
 func (s *searching) scopes() [3]domain.Scope {
 	if s.searchesCases() {
-		return s.scopesWith(records.ArchiveScope(s.Policy.MemberTenants()))
+		return s.scopesWith(status.ArchiveScope(s.Policy.MemberTenants()))
 	}
 	return s.alikeScopes()
 }

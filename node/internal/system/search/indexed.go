@@ -11,6 +11,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/core/lookup"
 	"github.com/fengqiao/fengqiao/node/internal/core/policy"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
+	"github.com/fengqiao/fengqiao/node/internal/core/status"
 	"github.com/fengqiao/fengqiao/node/internal/core/view"
 	"github.com/fengqiao/fengqiao/node/internal/lib/seal"
 	"github.com/fengqiao/fengqiao/node/internal/model/facets"
@@ -104,7 +105,7 @@ func (v *viewer) searchText(r *domain.Record) (SearchText, error) {
 		return out, err
 	}
 	out = SearchText{ID: out.ID, Values: indexedValues(def, r), At: r.CreatedAt, Scope: domain.ScopeTerms(def, r)}
-	out.Scope = append(out.Scope, records.ArchiveTerms(def, r, v.Box.Ledger.Organisation())...)
+	out.Scope = append(out.Scope, status.ArchiveTerms(def, r, v.Box.Ledger.Organisation())...)
 	if isDigest(def) {
 		out.Scope = []string{records.DigestTerm(r.Custodian)}
 	}

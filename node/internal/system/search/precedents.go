@@ -14,6 +14,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/core/ledger"
 	"github.com/fengqiao/fengqiao/node/internal/core/lookup"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
+	"github.com/fengqiao/fengqiao/node/internal/core/status"
 	"github.com/fengqiao/fengqiao/node/internal/core/view"
 	"github.com/fengqiao/fengqiao/node/internal/lib/deidentify"
 	"github.com/fengqiao/fengqiao/node/internal/lib/likeness"
@@ -134,7 +135,7 @@ func (v *viewer) endedCase(hit string) (f lookup.Found, id string, err error) {
 			f = own
 		}
 	}
-	if f.Record.Merged() || records.Mistaken(f.Record) || f.Record.Text(f.Def.Search.Outcome) == "" {
+	if f.Record.Merged() || status.Mistaken(f.Record) || f.Record.Text(f.Def.Search.Outcome) == "" {
 		return f, "", nil
 	}
 	return f, origin.String(), nil

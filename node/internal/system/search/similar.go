@@ -19,6 +19,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/core/lookup"
 	"github.com/fengqiao/fengqiao/node/internal/core/policy"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
+	"github.com/fengqiao/fengqiao/node/internal/core/status"
 	"github.com/fengqiao/fengqiao/node/internal/core/view"
 	"github.com/fengqiao/fengqiao/node/internal/lib/danger"
 	"github.com/fengqiao/fengqiao/node/internal/lib/errs"
@@ -484,7 +485,7 @@ func (s sought) isNear(r *domain.Record) bool {
 func (s sought) mayBeTwin(def *domain.Definition, r *domain.Record) bool {
 	_, converted := records.Successor(r)
 	casework := []domain.Family{domain.FamilyEvent, domain.FamilyMediation, domain.FamilyPetition}
-	return s.same[r.ID] && slices.Contains(casework, def.Family) && records.IsOpen(def, r) && !converted
+	return s.same[r.ID] && slices.Contains(casework, def.Family) && status.IsOpen(def, r) && !converted
 }
 
 // likeness says how much a matter seems to be the one that is sought, 0 for not
@@ -492,9 +493,9 @@ func (s sought) mayBeTwin(def *domain.Definition, r *domain.Record) bool {
 func (v *viewer) likeness(s sought, r *domain.Record, def *domain.Definition, text int64, l catalog.Likeness) (int64, string) {
 	const told, urgent = alikeAtLeast, 100
 	near := s.isNear(r)
-	ended := records.ClosedAt(def, r)
+	ended := status.ClosedAt(def, r)
 	switch {
-	case records.IsOpen(def, r) && near && l.Near() &&
+	case status.IsOpen(def, r) && near && l.Near() &&
 		(s.urgency == records.UrgencyEmergency || r.Text("urgency") == records.UrgencyEmergency) &&
 		r.CreatedAt > v.Now-emergencyLasts.Milliseconds():
 		return urgent, ""

@@ -9,6 +9,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/core/figure"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
+	"github.com/fengqiao/fengqiao/node/internal/core/status"
 	"github.com/fengqiao/fengqiao/node/internal/lib/clock"
 	"github.com/fengqiao/fengqiao/node/internal/lib/report"
 )
@@ -92,10 +93,10 @@ func (w *world) watchPastMonths(f *form) (judge func()) {
 	}
 	before := read()
 	return func() {
-		if r := f.m.record(); records.Mistaken(r) || accuses(r.Open) {
+		if r := f.m.record(); status.Mistaken(r) || accuses(r.Open) {
 			return
 		}
-		undone := func(m *matter) bool { return m.record().Merged() || records.Mistaken(m.record()) }
+		undone := func(m *matter) bool { return m.record().Merged() || status.Mistaken(m.record()) }
 		if f.verb == "come_back" && slices.ContainsFunc(f.m.complaint(), undone) { // The conversion was a mistake.
 			return
 		}

@@ -8,7 +8,7 @@ import (
 
 	"github.com/fengqiao/fengqiao/node/api"
 	"github.com/fengqiao/fengqiao/node/domain"
-	"github.com/fengqiao/fengqiao/node/internal/core/records"
+	"github.com/fengqiao/fengqiao/node/internal/core/status"
 	"github.com/fengqiao/fengqiao/node/internal/feature/figures"
 	"github.com/fengqiao/fengqiao/node/internal/feature/matterlist"
 )
@@ -78,16 +78,16 @@ func (w *world) addEarlierClosings(b *box, byUnit map[string]int64) {
 		}
 		r, err := b.Ledger.Record(m.record().ID)
 		w.check(err)
-		if _, replaced := records.Replacement(r); replaced || records.Mistaken(r) || domain.Accuses(m.kind, r) {
+		if _, replaced := status.Replacement(r); replaced || status.Mistaken(r) || domain.Accuses(m.kind, r) {
 			continue
 		}
-		results, _ := records.Results(m.kind, r)
-		closings := records.Closings(m.kind, r)
+		results, _ := status.Results(m.kind, r)
+		closings := status.Closings(m.kind, r)
 		if !m.isOpen() && len(closings) > 0 {
 			closings = closings[:len(closings)-1]
 		}
 		for _, at := range closings {
-			byUnit[records.UnitAt(results, at)]++
+			byUnit[status.UnitAt(results, at)]++
 		}
 	}
 }

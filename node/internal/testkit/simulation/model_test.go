@@ -11,6 +11,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/core/marks"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
+	"github.com/fengqiao/fengqiao/node/internal/core/status"
 	"github.com/fengqiao/fengqiao/node/internal/lib/errs"
 	"github.com/fengqiao/fengqiao/node/internal/lib/seal"
 	"github.com/fengqiao/fengqiao/node/internal/testkit/fixture"
@@ -361,7 +362,7 @@ func (m *matter) awaitsAnswer() bool {
 			lead = parent.record()
 		}
 	}
-	return !records.IsOpen(m.kind, lead) && !slices.ContainsFunc(r.Appended, func(e domain.Entry) bool {
+	return !status.IsOpen(m.kind, lead) && !slices.ContainsFunc(r.Appended, func(e domain.Entry) bool {
 		reopened := slices.ContainsFunc(lead.Steps, func(s domain.Entry) bool { return s.Step == "reopen" && s.At > e.At })
 		return !reopened && oneOf(marks.AnswerOf(e).State, marks.AnswerSent, marks.AnswerDeclined)
 	})

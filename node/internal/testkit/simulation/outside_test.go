@@ -201,18 +201,23 @@ func (f *form) ticket() bool {
 // sendTicket connects the hotline to a box if need be, and returns the id of the ticket's matter.
 func (f *form) sendTicket(b *box, ticket object) string {
 	if b.hotline == nil {
-		var system struct{ ID, Key string }
-		type entry struct{ ID, Version string }
-		var systems struct{ Items []entry }
-		b.person(domain.RoleSystemAdmin).must("POST", "/systems", object{"name": "热线", "pace": 600, "may": []string{"tickets"},
-			"sends": "answers", "source": "hotline", "until": f.w.now().AddDate(2, 0, 0).Format(time.DateOnly)}, &system)
-		b.person("leader").must("GET", "/systems", nil, &systems)
-		seen := first(systems.Items, func(e entry) bool { return e.ID == system.ID }).Version
-		b.person("leader").must("PUT", "/systems/"+system.ID+"/approval", object{"agreed": true, "seen": seen}, nil)
-		b.hotline = &person{name: "hotline", box: b, header: http.Header{"Authorization": {"Bearer " + system.Key}}}
+		b.hotline = b.issueKey("hotline", object{"name": "热线", "may": []string{"tickets"}, "sends": "answers", "source": "hotline"})
 	}
 	ticket["number"] = f.matter
 	var batch struct{ Rows []struct{ ID string } }
 	b.hotline.must("POST", "/door/tickets", object{"tickets": []object{ticket}}, &batch)
 	return batch.Rows[0].ID
+}
+
+// issueKey connects a system to a box, with a leader's approval.
+func (b *box) issueKey(name string, settings object) *person {
+	var system struct{ ID, Key string }
+	type entry struct{ ID, Version string }
+	var systems struct{ Items []entry }
+	settings["pace"], settings["until"] = 12000, b.w.now().AddDate(2, 0, 0).Format(time.DateOnly)
+	b.person(domain.RoleSystemAdmin).must("POST", "/systems", settings, &system)
+	b.person("leader").must("GET", "/systems", nil, &systems)
+	seen := first(systems.Items, func(e entry) bool { return e.ID == system.ID }).Version
+	b.person("leader").must("PUT", "/systems/"+system.ID+"/approval", object{"agreed": true, "seen": seen}, nil)
+	return &person{name: name, box: b, header: http.Header{"Authorization": {"Bearer " + system.Key}}}
 }

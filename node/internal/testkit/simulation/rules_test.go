@@ -27,6 +27,7 @@ func (w *world) current() []*matter {
 
 // judgeMove applies the rules that hold at every moment. A box cannot know what happens behind a cut, so most wait for healing.
 func (w *world) judgeMove(f *form) {
+	w.followFeed()
 	w.judgeTexts()
 	w.shownIsInForce()
 	for _, m := range w.current() {
@@ -112,6 +113,7 @@ func (w *world) judgeHistory(routes routeSet) {
 	w.judgeReceipts()
 	w.judgeLinks()
 	w.judgeOutbox()
+	w.outletsAgree()
 	w.twinsAreNoticed()
 	w.screensAgree()
 	w.storesAreWhole()

@@ -20,6 +20,7 @@ import (
 	pipeline "github.com/fengqiao/fengqiao/node/internal/core/matter"
 	"github.com/fengqiao/fengqiao/node/internal/core/policy"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
+	"github.com/fengqiao/fengqiao/node/internal/core/status"
 )
 
 // These tests write a cry and an accusation into text inputs without marking them. They take the inputs from the catalogue and
@@ -186,7 +187,7 @@ func (q *probe) judge(p *person, key, added string, rang int) {
 				return err == nil && strings.Contains(text, added)
 			}) {
 				keepers, exempt = append(keepers, r), exempt || intake.Of(b.Matters).Exempt(kind, &domain.Step{}) != ""
-				directs = directs || p.role == domain.RoleLeader && (records.Runs(kind, r) || records.IsEmergency(r) || kind.ID == records.KindIncident)
+				directs = directs || p.role == domain.RoleLeader && (status.Runs(kind, r) || records.IsEmergency(r) || kind.ID == records.KindIncident)
 			}
 		})
 	}

@@ -11,6 +11,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/core/policy"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
+	"github.com/fengqiao/fengqiao/node/internal/core/status"
 	"github.com/fengqiao/fengqiao/node/internal/model/muster"
 )
 
@@ -85,7 +86,7 @@ func (b *box) storedSituation() (s api.SituationSummary) {
 		b.w.check(b.Ledger.EachBetween(records.KeyOf("k", kind), 0, math.MaxInt64, func(r *domain.Record) error {
 			def, _ := rules.Definition(r.Definition)
 			switch {
-			case r.Custodian != b.code || !records.IsOpen(def, r) || r.Erased || r.Refused || domain.Restricted(def, r):
+			case r.Custodian != b.code || !status.IsOpen(def, r) || r.Erased || r.Refused || domain.Restricted(def, r):
 			case kind == muster.Kind:
 				for _, p := range muster.Of(r).People {
 					if r.Open["drill"] != true && (p.Called > 0 || p.Answer != "") {

@@ -11,7 +11,7 @@ import (
 
 	"github.com/fengqiao/fengqiao/node/api"
 	"github.com/fengqiao/fengqiao/node/domain"
-	"github.com/fengqiao/fengqiao/node/internal/core/intake"
+	"github.com/fengqiao/fengqiao/node/internal/core/status"
 	"github.com/fengqiao/fengqiao/node/internal/lib/wire"
 )
 
@@ -220,7 +220,7 @@ func (w *world) shownIsInForce() {
 // followsItsWarning reports whether an event runs, and nobody has given it words of their own.
 func followsItsWarning(m *matter) bool {
 	r := m.at(m.w.box("A"))
-	return !intake.Over(m.kind, r.State) && !restricted(m.kind, r) && !slices.ContainsFunc(r.Steps, func(e domain.Entry) bool {
+	return !status.IsOver(m.kind, r) && !restricted(m.kind, r) && !slices.ContainsFunc(r.Steps, func(e domain.Entry) bool {
 		return !e.Actor.User.IsZero() && (slices.Contains(e.Changed, "title") || slices.Contains(e.Changed, "content"))
 	})
 }

@@ -75,6 +75,7 @@ type world struct {
 	people   []*person
 	portal   *portal
 	weather  *weather
+	follower *follower
 	symbols  map[string]string // the names that a history uses for codes and ids
 	pages    map[string]*page  // what people have opened since the last write
 	requests int

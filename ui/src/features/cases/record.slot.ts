@@ -8,7 +8,7 @@ import { awaitsApproval } from './approval'
 function makesExample({ kind, record }: RecordContext) {
   const state = kind.states.find((s) => s.id === record.state)
   const writers = useReference().kind('typical_case')?.steps.find((s) => s.effect === 'create')?.roles ?? []
-  return kind.family === 'mediation' && (state?.closed || state?.tone === 'good') && useSession().has(...writers)
+  return kind.family === 'mediation' && (state?.closed || state?.outcome === 'positive') && useSession().has(...writers)
 }
 
 export const slots: RecordSlot[] = [

@@ -13,7 +13,10 @@ function expanded(kind) {
   const { version = 0, steps: wanted, except = [], roles, start } = kind.generic ?? {}
   const added = generic.slice(0, version).flat().filter((s) => (wanted?.includes(s.id) ?? true) && !except.includes(s.id))
     .map((s) => ({ ...s, to: s.to === '@start' ? start : s.to, roles: s.roles.flatMap((r) => (r[0] === '@' ? roles[r.slice(1)] : r)) }))
-  return { ...kind, steps: [...new Map([...kind.steps, ...added, ...kind.steps].map((s) => [s.id, s])).values()] }
+  const states = kind.states.map((s) => ({ // Roughly what the box adds.
+    ...s, phase: s.tone === 'active' ? 'working' : 'done', outcome: { good: 'positive', bad: 'negative' }[s.tone],
+  }))
+  return { ...kind, states, steps: [...new Map([...kind.steps, ...added, ...kind.steps].map((s) => [s.id, s])).values()] }
 }
 const kinds = readdirSync('../node', { recursive: true }).filter((path) => /kinds\/\w+\.yaml$/.test(path)).map(read).map(expanded)
 const event = kinds.find((k) => k.id === 'event')

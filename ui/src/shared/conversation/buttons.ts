@@ -3,6 +3,7 @@ import type { Given } from '../step'
 import type { Action, Kind, RecordView } from '../types'
 import { answerStep } from './answer'
 import { isMatterKind } from './corrections'
+import { leadsOn } from './phases'
 import { requestsOf } from './requests'
 import { isCovered, menuOf, taskOf, type MenuEntry } from './tasks'
 import { t } from './words'
@@ -49,7 +50,7 @@ export function arrange(kind: Kind, record: RecordView, offered: Action[], taken
   const allowed = (step?: string) => actions.find((a) => a.step === step && a.allowed)
   const target = (a: Action) => kind.states.findIndex((s) => s.id === kind.steps.find((step) => step.id === a.step)?.to)
   const here = kind.states.findIndex((s) => s.id === record.state)
-  const settles = (a: Action) => target(a) < 0 || ['active', 'good'].includes(kind.states[target(a)].tone ?? '')
+  const settles = (a: Action) => target(a) < 0 || leadsOn(kind.states[target(a)])
   const decides = requestsOf(record).some((r) => r.answers.some((x) => x.agrees && x.action.allowed))
   const urge = record.mine || record.offered_to || decides ? undefined : allowed('urge')
   const sentOut = !!record.dispatch && record.holder !== record.custodian

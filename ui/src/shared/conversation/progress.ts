@@ -1,6 +1,7 @@
 // The stages of a matter: the steps that brought it here, and the usual way to its end.
 import { say, t } from '../i18n'
 import type { Kind, RecordView, StepDef } from '../types'
+import { leadsOn } from './phases'
 
 export interface Stage {
   title: string
@@ -17,8 +18,8 @@ function usualStep(kind: Kind, state: string): StepDef | undefined {
   const here = kind.states.findIndex((s) => s.id === state)
   if (here < 0 || kind.states[here].closed) return
   const moves = kind.steps.filter((s) => s.effect === 'move' && s.from?.includes(state) && s.roles.some((r) => r !== 'box'))
-  const settled = kind.states[here].tone === 'good'
-  for (const to of kind.states.slice(here + 1).filter((s) => s.tone === 'active' || s.tone === 'good' || (settled && s.id === 'closed'))) {
+  const settled = kind.states[here].outcome === 'positive'
+  for (const to of kind.states.slice(here + 1).filter((s) => leadsOn(s) || (settled && s.id === 'closed'))) {
     const step = moves.find((s) => s.to === to.id)
     if (step && !(kind.id === 'mediation' && detours.includes(to.id))) return step
   }

@@ -38,7 +38,7 @@ export function taskOf(kind: Kind, action: Action): Task {
   if (step && 'opens' in step && step.to === 'referred') return 'convert'
   if (action.holder === 'to') return 'involve'
   const to = kind.states.find((s) => s.id === step?.to)
-  const unsettled = to?.closed && to.tone !== 'good' && !['close', 'archive'].includes(action.step)
+  const unsettled = to?.closed && to.outcome !== 'positive' && !['close', 'archive'].includes(action.step)
   return unsettled || givenUp.includes(to?.id ?? '') ? 'end' : 'record'
 }
 
