@@ -199,7 +199,7 @@ type WallEvent struct {
 	StateTitle  string `json:"state_title"`
 	Tone        string `json:"tone"`
 	InHand      bool   `json:"in_hand,omitempty"` // somebody has to move it on
-	Lng         int64  `json:"lng,omitempty"` // snapped to about 100 m
+	Lng         int64  `json:"lng,omitempty"`     // snapped to about 100 m
 	Lat         int64  `json:"lat,omitempty"`
 }
 

@@ -205,7 +205,7 @@ type State struct {
 	Closed bool   `yaml:"closed" json:"closed,omitempty"` // nothing is due any more
 	Tone   string `yaml:"tone" json:"tone,omitempty"`     // the badge's colour: neutral, active, good, bad
 	// Phase and Outcome are declared from level 6. Ask the package status, which also knows those of the kinds below it.
-	Phase   Phase   `yaml:"phase" json:"phase,omitempty"`
+	Phase   Phase        `yaml:"phase" json:"phase,omitempty"`
 	Outcome StateOutcome `yaml:"outcome" json:"outcome,omitempty"`
 }
 

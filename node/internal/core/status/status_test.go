@@ -14,7 +14,6 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/core/status"
 )
 
-
 // shippedKinds returns every version of the catalogue's kinds.
 func shippedKinds(t *testing.T) (all []*domain.Definition) {
 	t.Helper()

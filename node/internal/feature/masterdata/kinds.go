@@ -10,9 +10,9 @@ import (
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/core/audit"
 	"github.com/fengqiao/fengqiao/node/internal/core/catalog"
-	"github.com/fengqiao/fengqiao/node/internal/core/status"
 	"github.com/fengqiao/fengqiao/node/internal/core/policy"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
+	"github.com/fengqiao/fengqiao/node/internal/core/status"
 )
 
 // Catalogue gives kinds, tables and roles for drawing forms.
