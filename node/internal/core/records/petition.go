@@ -14,6 +14,7 @@ const (
 	DecisionRefuse = "refuse"   // The request is not supported.
 	StepRemanded   = "remanded" // The box then has the petition handled again.
 	StepMediate    = "mediate"  // It opens a mediation case beside the petition.
+	ClockObject    = "object"   // The time in which a unit may object to a transfer.
 	ClockHandle    = "handle"   // The statutory period for an answer.
 	ClockRehandle  = "rehandle" // It takes that period's place after a remand.
 )

@@ -191,12 +191,12 @@ func (v *Viewer) title(f lookup.Found) (string, error) {
 	return text, err
 }
 
-// Nearest is the running clock that ends first.
+// Nearest is the running clock that ends first. The time in which a unit may object to a petition is no deadline for its work.
 func Nearest(clocks []api.Clock) *api.Clock {
 	var best *api.Clock
 	for i := range clocks {
 		c := &clocks[i]
-		if c.State == "stopped" {
+		if c.State == "stopped" || c.ID == records.ClockObject {
 			continue
 		}
 		if best == nil || c.DueAt < best.DueAt {

@@ -20,7 +20,7 @@ func (v *viewer) addRemand(f lookup.Found, l letters.Letter, earlier []letters.L
 	}
 	switch {
 	case l.IsDecision() && l.Entry.Inputs["decision"] == records.DecisionRemand:
-		redo, err := v.period(f, records.ClockRehandle, records.Itoa)
+		redo, err := v.period(f, records.ClockRehandle, chineseNumber)
 		if redo != "" {
 			redo = "自收到本意见书之日起" + redo + "内"
 		}

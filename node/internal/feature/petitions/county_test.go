@@ -113,7 +113,7 @@ func TestCountySendsAPetitionBackOverACutLine(t *testing.T) {
 		if _, err := a.Step(t.Context(), a.People["clerk"], r.ID, "amend", "", void); !fixture.RefusedAs(err, "not_reviewer") {
 			t.Errorf("%s: the township voids the county's decision: %v", way, err)
 		}
-		for i, remedy := range []string{"枫桥镇人民政府应当自收到本意见书之日起30日内重新办理，并重新出具处理意见书", "请求复核"} {
+		for i, remedy := range []string{"枫桥镇人民政府应当自收到本意见书之日起三十日内重新办理，并重新出具处理意见书", "请求复核"} {
 			issued++
 			letter, err := a.Paper(a.People["clerk"], r.ID, fmt.Sprint("review.", i))
 			for _, want := range []string{remedy, r.Number, fmt.Sprintf("信复查〔%s〕%04d号", today[:4], issued)} {

@@ -178,6 +178,9 @@ func TestAnObjectionGainsNoTime(t *testing.T) {
 	o := newOffice(t, envelope.Level)
 	r := o.transfer(o.step(o.receive("officer", nil), "register", nil))
 	before := o.due(r)["inform"]
+	if shown := o.page("station", r).Clock; shown == nil || shown.DueAt != before {
+		t.Errorf("the unit's row has the deadline %+v", shown)
+	}
 	o.Time.Add(4 * day)
 	r = o.Take("station", r, "object", matter.Input{Inputs: values{"reason": "other"}, Note: "不属本单位职权"})
 	if due := o.due(r); due["register"] != 0 || due["inform"] != before {
