@@ -151,6 +151,7 @@ var kindsInCore = map[string]struct{ kinds, reason string }{
 	// Statistics.
 	"core/agreements/rounds.go": {"mediation", "reads signed sums for the monthly table, and the signed deadline for the ledger"},
 	"core/figure/figure.go":     {"mediation", "makes a metric of each column of the monthly table"},
+	"core/informed/informed.go": {"petition", "counts the letter of a petition as its answer"},
 	"core/matter/measured.go":   {"mediation", "locks the fields by which a unit is assessed"},
 	"core/records/work.go":      {"mediation", "ends the working time before the dossier is archived"},
 	"core/tally/facts.go":       {"mediation notice", "counts cases for the monthly table, and no notices"},

@@ -7,7 +7,7 @@ import (
 	"strconv"
 
 	"github.com/fengqiao/fengqiao/node/domain"
-	"github.com/fengqiao/fengqiao/node/internal/core/marks"
+	"github.com/fengqiao/fengqiao/node/internal/core/informed"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
 	"github.com/fengqiao/fengqiao/node/internal/lib/clock"
 	"github.com/fengqiao/fengqiao/node/internal/lib/report"
@@ -98,6 +98,7 @@ type Matter struct {
 	results []records.Result
 	ratings []records.Rating
 	worker  string // see records.Unit
+	citizen informed.Citizen
 	months  []month
 }
 
@@ -111,7 +112,7 @@ func (m *Matter) readHistory() {
 		}
 	}
 	m.results, _ = records.Results(m.Def, m.Record)
-	m.worker = records.Unit(m.Def, m.Record)
+	m.worker, m.citizen = records.Unit(m.Def, m.Record), informed.Of(m.Def, m.Record)
 }
 
 // Facts reads a matter.
@@ -174,39 +175,34 @@ func (m *Matter) fits(f *Figure) bool {
 	if !f.Concerns(m.Def.ID) || f.of != nil && !m.fits(f.of) || f.Filed && !records.ImportedClosed(m.Def, m.Record) {
 		return false
 	}
-	if f.Supervised && !slices.ContainsFunc(m.Appended, records.DemandsAnswer) {
+	if f.Supervised && !slices.ContainsFunc(m.Appended, records.DemandsAnswer) || f.Told && !m.citizen.Answered {
 		return false
 	}
 	if f.Where != nil {
-		if _, holds := domain.Check([]domain.Condition{*f.Where}, m.Record); !holds {
+		r := m.Record
+		if f.Own { // It may ask for the field.
+			r = m.citizen.Shown(r)
+		}
+		if _, holds := domain.Check([]domain.Condition{*f.Where}, r); !holds {
 			return false
 		}
 	}
 	return (len(f.Passed) == 0 || m.first(f.Passed, false) != nil) && m.first(f.Unless, false) == nil
 }
 
-// first finds the first of some steps, or of those into some states. A merge that was
-// ended is none.
+// first finds the first of some steps, or of those into some states. A merge that was ended is none.
+// Where a reply is among them, none counts before the citizen is told, which the desk may do until the matter ends.
 func (m *Matter) first(names []string, second bool) *domain.Entry {
+	if slices.Contains(names, informed.StepReply) && informed.Concerns(m.Def) && !m.citizen.Answered && records.IsOpen(m.Def, m.Record) {
+		return nil
+	}
 	for _, e := range m.steps {
-		named := slices.Contains(names, e.Step) || slices.Contains(names, e.To) ||
-			e.Step == "file_only" && slices.Contains(names, "reply") && m.answeredSince(e)
-		untold := slices.Contains(names, "reply") && !m.Has("informed")
-		if (e.Step == "reply" || untold) && marks.AnswerOf(*e).State == marks.AnswerWaits {
-			named = named && m.answeredSince(e)
-		}
+		named := slices.Contains(names, e.Step) || slices.Contains(names, e.To)
 		if named && (!second || e.Actor.User != m.CreatedBy) && (e.Effect != domain.MergeInto || m.Merged()) {
 			return e
 		}
 	}
 	return nil
-}
-
-// answeredSince reports whether the citizen got a text with a step or after it. Only then does a filing, or a unit's draft
-// for the desk, count as a reply.
-func (m *Matter) answeredSince(step *domain.Entry) bool {
-	sent := func(e domain.Entry) bool { return e.At >= step.At && marks.AnswerOf(e).State == marks.AnswerSent }
-	return slices.ContainsFunc(m.Appended, sent) || slices.ContainsFunc(m.Steps, sent)
 }
 
 const whoReporter = "reporter"

@@ -49,6 +49,7 @@ type Count struct {
 	By     []By              `yaml:"by"`
 
 	Supervised bool `yaml:"supervised"` // only matters with a card that demanded an answer
+	Told       bool `yaml:"told"`       // only matters whose citizen has had an answer
 }
 
 // Which way a figure is better.

@@ -147,22 +147,16 @@ figures:
     kinds: [event, petition]
     at: settled
     steps: [reply, resolved, self_resolved, file_only]
-    where:
-      all:
-        - any: [{present: channel}, {field: source, in: [public, web, hotline, phone, window]}]
-        - any: # The desk may tell the citizen until it closes the event.
-            - {not: {state: [resolved, self_resolved, verified]}}
-            - {not: {field: informed, in: ["false"]}}
-            - {field: rating, in: [satisfied, fair, dissatisfied]}
+    where: {any: [{present: channel}, {field: source, in: [public, web, hotline, phone, window]}]}
     unless: [import, withdrawn, rejected, not_accepted, outer_ended]
   - id: replied
     title: {zh: 已回复, en: Answered}
     says:
-      zh: 群众诉求中已答复的，或已报结并告知反映人的；超期后拖过月底的不算
-      en: Requests that were answered, or resolved with the citizen told, unless a month ended while they were late
+      zh: 群众诉求中答复已送到反映人，或记有电话、当面告知的；超期后拖过月底的不算
+      en: Requests whose answer was delivered, or given in a recorded call, unless a month ended while they were late
     of: requests
-    passed: [reply, resolved, self_resolved]
-    where: {any: [{not: {field: informed, in: ["false"]}}, {field: rating, in: [satisfied, fair, dissatisfied]}]}
+    passed: [reply, resolved, self_resolved, file_only]
+    told: true
   - id: promised
     title: {zh: 应落实, en: To carry out}
     says:

@@ -79,8 +79,14 @@ func replaceName(text, name, with string) string {
 	if utf8.RuneCountInString(name) < 2 || slices.Contains(noNames, name) {
 		return text
 	}
+	for _, title := range formsOfAddress {
+		text = strings.ReplaceAll(text, name+title, name)
+	}
 	return strings.ReplaceAll(text, name, with)
 }
+
+// formsOfAddress go with the name before them.
+var formsOfAddress = []string{"先生", "女士", "小姐", "同志", "师傅", "老师", "阿姨", "大姐", "大哥", "大妈", "大伯", "大爷"}
 
 var chatNames = regexp.MustCompile(`((?:微信|(?i:qq))号?[是为:： ]*)[A-Za-z0-9][\w-]{4,}`)
 

@@ -83,14 +83,36 @@ func ratingHistory(r *domain.Record) (history []ratingEntry) {
 			history = append(history, ratingEntry{Entry: e})
 		}
 	}
-	for _, e := range slices.Backward(r.Appended) {
-		if marks.Of(e) == marks.Rated && e.Actor.Role == domain.RoleBox {
-			history = append(history, ratingEntry{e, true, Text(e.Inputs["reason"])})
-		}
+	for _, e := range slices.Backward(RatingNotes(r)) {
+		history = append(history, ratingEntry{e, true, Text(e.Inputs["reason"])})
 	}
 	slices.Reverse(history)
 	slices.SortStableFunc(history, func(a, b ratingEntry) int { return cmp.Compare(a.At, b.At) })
 	return history
+}
+
+// RatingNotes returns the ratings that came as notes, without those of a matter from which r has been separated since.
+func RatingNotes(r *domain.Record) (notes []domain.Entry) {
+	for _, e := range r.Appended {
+		if marks.Of(e) == marks.Rated && e.Actor.Role == domain.RoleBox && !ratesOtherMatter(r, e.At) {
+			notes = append(notes, e)
+		}
+	}
+	return notes
+}
+
+// ratesOtherMatter reports whether a rating of some time is about a merge that has ended. It may arrive after the separation.
+func ratesOtherMatter(r *domain.Record, at int64) bool {
+	var last domain.Effect // of the step that led to the state of that time
+	for _, e := range StandingSteps(r) {
+		switch {
+		case e.At <= at && (e.Effect == domain.MergeInto || e.Effect == domain.UnmergeFrom || e.To != "" && e.To != e.From):
+			last = e.Effect
+		case e.At > at && e.Effect == domain.UnmergeFrom && last == domain.MergeInto:
+			return true
+		}
+	}
+	return last == domain.UnmergeFrom
 }
 
 // LastRating returns the code of a matter's newest rating, or "", and whether the matter was done again since.

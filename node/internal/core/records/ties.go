@@ -82,7 +82,8 @@ func Duplicates(r *domain.Record) []envelope.RecordID {
 	})
 }
 
-// MadeTogether reports whether two matters are parts of one call, or a source and its successor. Neither duplicates the other.
+// MadeTogether reports whether two matters are parts of one call, a source and its successor, or were found on one visit.
+// Neither duplicates the other.
 func MadeTogether(a, b *domain.Record) bool {
 	root := func(r *domain.Record) envelope.RecordID {
 		if id, relation := Origin(r); relation == RelationSplitFrom || relation == RelationConvertedFrom {
@@ -92,7 +93,10 @@ func MadeTogether(a, b *domain.Record) bool {
 	}
 	ofA, _ := AnySuccessor(a)
 	ofB, _ := AnySuccessor(b)
-	return root(a) == root(b) || ofA == b.ID || ofB == a.ID
+	visitOfA, relation := Origin(a)
+	visitOfB, _ := Origin(b)
+	oneVisit := relation == "follows" && visitOfA == visitOfB && a.CreatedBy == b.CreatedBy
+	return oneVisit || root(a) == root(b) || ofA == b.ID || ofB == a.ID
 }
 
 // WithUnit reports whether a matter lies with a village or another unit, and not at its centre.

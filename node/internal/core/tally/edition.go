@@ -24,7 +24,7 @@ func init() { catalog.Bring(kinds) }
 const KindSet = "figure_set"
 
 // version is raised with every change of code that counts a record otherwise.
-const version = 8
+const version = 9
 
 // edition is all that the sums depend on beside the records.
 type edition struct {

@@ -100,6 +100,8 @@ func (m *situation) answer(v *view.Viewer, occasion outward.Occasion, t template
 	switch {
 	case m.forLedgers():
 		a.Title = v.Say("导出的台账和其他系统会看到这段话", "Exported ledgers and other systems will have this")
+	case m.byHand:
+		a.Title = v.Say("企业没有查询编号，这段话须当面送达", "The firm has no receipt, so this must be handed over")
 	case m.firm:
 		a.Title = v.Say("企业会看到这段话", "The firm will read this")
 	case m.ticket && occasion == outward.End:
@@ -110,6 +112,10 @@ func (m *situation) answer(v *view.Viewer, occasion outward.Occasion, t template
 	hints := []string{v.Say("只发出这段话。", "Only this text leaves the office.")}
 	if !m.speaksForOffice(v.Policy, v.Caller) {
 		hints[0] = v.Say("值班室核对后才发出。", "It leaves once the desk has checked it.")
+	}
+	if m.byHand {
+		hints[0] = v.Say("系统发不到企业。请打印整改通知书交给对方，或在名录里该企业的页面按“给企业一个查询编号”。",
+			"Nothing is sent. Print the rectification notice and hand it over, or give the firm a receipt on its entry in the register.")
 	}
 	if m.shares() && occasion != outward.Reply {
 		hints = append(hints, v.Say("并入此件的其他反映人也会看到，请不要写任何人的个人情况；登记过的姓名会换成“当事人”。",
@@ -133,10 +139,17 @@ func (s *service) addToHistory(v *view.Viewer, f lookup.Found, out *api.Record) 
 	if f.Sight < domain.SightText || f.Record.Erased || !slices.Contains(kinds, f.Def.ID) {
 		return nil
 	}
+	byHand, err := s.byHand(f.Def, f.Record)
+	if err != nil {
+		return err
+	}
 	for _, e := range slices.Concat(f.Record.Steps, f.Record.Appended) {
 		title, shown := historyTitles[marks.AnswerOf(e).State]
 		if !shown {
 			continue
+		}
+		if byHand && marks.AnswerOf(e).State == marks.AnswerSent {
+			title = domain.Text{ZH: "企业没有查询编号，须当面送达", EN: "The firm has no receipt, so this must be handed over"}
 		}
 		at := slices.IndexFunc(out.Timeline, func(t api.TimelineEntry) bool { return t.Op == domain.OpText(e.Op) })
 		if at < 0 {

@@ -4,6 +4,7 @@ import (
 	"errors"
 	"slices"
 
+	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/core/lookup"
 	"github.com/fengqiao/fengqiao/node/internal/core/matter"
@@ -21,6 +22,7 @@ type situation struct {
 	restricted bool
 
 	citizen, ticket, firm bool
+	byHand                bool             // The firm has no receipt.
 	merged                int              // other reporters who follow it
 	related               []*domain.Record // the matters of all readers
 }
@@ -35,8 +37,24 @@ func (s *service) situationOf(def *domain.Definition, r *domain.Record) (*situat
 	if err != nil || !m.citizen && !m.ticket && !m.firm && m.merged == 0 && !m.forLedgers() {
 		return nil, err
 	}
+	if m.byHand, err = s.byHand(def, r); err != nil {
+		return nil, err
+	}
 	m.told, err = s.reader.Read(def, r)
 	return m, err
+}
+
+// byHand reports whether a hazard's order has to be handed over, because no firm with a receipt can read it.
+func (s *service) byHand(def *domain.Definition, r *domain.Record) (bool, error) {
+	if def.ID != outward.KindHazard || !r.Has("unit"+domain.RefID) {
+		return def.ID == outward.KindHazard, nil
+	}
+	id, err := envelope.ParseRecordID(r.Text("unit" + domain.RefID))
+	if err != nil {
+		return false, err
+	}
+	firm, _, err := s.reader.Find(id)
+	return firm == nil || !firm.Has("receipt"), err
 }
 
 // addReaders adds those who follow r. own is false for a matter that somebody else brought.

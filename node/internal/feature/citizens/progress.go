@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"github.com/fengqiao/fengqiao/node/domain"
+	"github.com/fengqiao/fengqiao/node/internal/core/informed"
 	"github.com/fengqiao/fengqiao/node/internal/core/marks"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
 	"github.com/fengqiao/fengqiao/node/internal/core/released"
@@ -72,19 +73,21 @@ func isUnread(def *domain.Definition, r *domain.Record) bool {
 		def.Family == domain.FamilyMediation && r.State == "registered"
 }
 
-// ratingOf returns the citizen's rating of the present result, and whether they may give one.
+// ratingOf returns the citizen's rating of the present result, and whether they may give one. Nobody is asked before they
+// have an answer, and a rating that an earlier release took before it may be given again.
 func (b *Citizens) ratingOf(def *domain.Definition, r *domain.Record, told outward.Told) (rated string, rates bool) {
 	note, pending := b.applicableRating(r)
 	step, rates := def.Step(stepRate)
+	answeredAt, last := doneAt(told), records.LastStep(r, stepRate)
 	if r.Merged() { // It takes no step, so its rating stays a note.
 		note, pending = pendingRating(r)
 		pending, rates = pending && told.Done() && note.At >= told.Ending.At, rates && told.Final != nil
 	} else {
-		rates = rates && slices.Contains(step.From, r.State)
+		rates = rates && slices.Contains(step.From, r.State) && (answeredAt != 0 || informed.Of(def, r).Result)
 	}
 	if pending {
 		rated = records.Text(note.Inputs["reason"])
-	} else if !records.RatedEarlierResult(r) {
+	} else if early := last.Actor.Role == domain.RoleBox && last.At < answeredAt; !early && !records.RatedEarlierResult(r) {
 		rated = r.Rating
 	}
 	_, superseded := told.Last(outward.End).Superseded()
@@ -93,12 +96,15 @@ func (b *Citizens) ratingOf(def *domain.Definition, r *domain.Record, told outwa
 
 // addOwn adds what the citizen sent.
 func (b *Citizens) addOwn(r *domain.Record, a *wire.Answer) (err error) {
+	ratings := records.RatingNotes(r)
 	for _, e := range slices.Concat(r.Steps, r.Appended) {
 		var what domain.Text
 		var by string
 		var said portalText
 		switch {
 		case marks.Of(e) == marks.Rated && r.Quotes(e.Op): // The step that entered the rating has a line.
+			continue
+		case marks.Of(e) == marks.Rated && !slices.ContainsFunc(ratings, func(own domain.Entry) bool { return own.Op == e.Op }):
 			continue
 		case e.Step == stepMore:
 			what = domain.Text{ZH: "您补充了情况", EN: "You added something"}

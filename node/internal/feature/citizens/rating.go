@@ -105,8 +105,8 @@ func (b *Citizens) endings(r *domain.Record) (at []int64, canRate bool) {
 
 // pendingRating returns the newest note with a rating if no step has entered it.
 func pendingRating(r *domain.Record) (note domain.Entry, pending bool) {
-	for _, e := range r.Appended {
-		if marks.Of(e) == marks.Rated && e.Actor.Role == domain.RoleBox && (!pending || e.At >= note.At) {
+	for _, e := range records.RatingNotes(r) {
+		if !pending || e.At >= note.At {
 			note, pending = e, true
 		}
 	}

@@ -6,31 +6,47 @@ import (
 	"time"
 
 	"github.com/fengqiao/fengqiao/cluster/envelope"
+	"github.com/fengqiao/fengqiao/node/api"
 	"github.com/fengqiao/fengqiao/node/domain"
+	"github.com/fengqiao/fengqiao/node/internal/core/informed"
 	"github.com/fengqiao/fengqiao/node/internal/core/ledger"
+	"github.com/fengqiao/fengqiao/node/internal/core/lookup"
 	"github.com/fengqiao/fengqiao/node/internal/core/marks"
 	"github.com/fengqiao/fengqiao/node/internal/core/matter"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
+	"github.com/fengqiao/fengqiao/node/internal/core/view"
 	"github.com/fengqiao/fengqiao/node/internal/lib/errs"
 )
 
-const fieldInformed = "informed"
-
-// informed records with a result whether it reaches the citizen. A text for the holder of a receipt or a ticket does. Nobody knows
-// whether a caller took down an automatic receipt, so for them and all others the person who resolves the matter ticks that they told them.
-// The answer rate counts only such results.
-func informed(_ context.Context, d *matter.Draft, r *domain.Record) (map[string]any, error) {
-	if r == nil || d.Def.ID != records.KindEvent || !d.Step.Takes(fieldResult) || !d.Step.Takes(fieldInformed) || d.Step.To == "" ||
-		!slices.Contains(citizenSources, r.Text("source")) {
+// recordTick stores with a result whether somebody told the citizen themselves. Where a text may reach them instead, it stores
+// no guess: package informed reads from the history whether one did.
+func recordTick(_ context.Context, d *matter.Draft, r *domain.Record) (map[string]any, error) {
+	if r == nil || !d.Step.Takes(fieldResult) || !d.Step.Takes(informed.Field) || d.Def.ID != records.KindEvent ||
+		!slices.Contains(citizenSources, r.Text("source")) || d.Values.Open[informed.Field] == true {
 		return nil, nil
 	}
-	ticket := r.Has("external_number") && records.FromOutside(r)
-	answer := marks.AnswerIn(d.Values.Open).State
-	reads := isFollowed(r) && !automaticReceipt(r) || ticket
-	if reads && answer == marks.AnswerWaits && d.Values.Open[fieldInformed] != true {
-		return map[string]any{fieldInformed: nil}, nil // The history will show whether the desk sends it.
+	if informed.HasReader(r) && marks.AnswerIn(d.Values.Open).State != marks.AnswerDeclined {
+		return map[string]any{informed.Field: nil}, nil
 	}
-	return map[string]any{fieldInformed: reads && answer != marks.AnswerDeclined || d.Values.Open[fieldInformed] == true}, nil
+	return map[string]any{informed.Field: false}, nil
+}
+
+// showInformed makes a matter's page say what is true in place of the stored field.
+func showInformed(v *view.Viewer, f lookup.Found, out *api.Record) error {
+	if f.Def.ID != records.KindEvent || out.Fields == nil || f.Withheld {
+		return nil
+	}
+	delete(out.Fields, informed.Field)
+	if told, known := informed.Of(f.Def, f.Record).Shown(f.Record).Open[informed.Field]; known {
+		out.Fields[informed.Field] = api.Value{V: told, Text: v.FieldText(f.Def, informed.Field, told)}
+	}
+	for _, e := range informed.Guessed(f.Def, f.Record) {
+		if at := slices.IndexFunc(out.Timeline, func(t api.TimelineEntry) bool { return t.Op == domain.OpText(e.Op) }); at >= 0 {
+			entry := &out.Timeline[at]
+			entry.Changed = slices.DeleteFunc(entry.Changed, func(c api.FieldChange) bool { return c.Path == informed.Field })
+		}
+	}
+	return nil
 }
 
 // citizenSources are the sources of the events that the answer rate counts.

@@ -64,7 +64,11 @@ func (b *Brief) blocks(most int) (out []printing.Block) {
 	add(listTitle("超期事项", b.Overdue, most), table(b.Overdue, most, "超期"))
 	add("重点关注", paragraphs(b.difficultText(max(most/3, leastPrinted)), b.recurringText()))
 	add(listTitle("督办落实", b.Supervised, most), table(b.Supervised, most, "进展"))
-	add("点评和下一步工作", paragraphs(strings.Split(b.Remarks, "\n")...))
+	remarks := b.Remarks
+	if b.EarlierRemarks != "" {
+		remarks += "\n上一期的点评：" + b.EarlierRemarks
+	}
+	add("点评和下一步工作", paragraphs(strings.Split(remarks, "\n")...))
 	if notes := b.notes(); notes != "" {
 		out = append(out, printing.Block{Kind: "small", Text: "注：" + notes})
 	}

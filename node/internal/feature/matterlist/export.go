@@ -156,7 +156,7 @@ func (v *viewer) exportRow(f lookup.Found) ([]exportText, error) {
 	}
 	texts[cellTitle] = cmp.Or(said.Title, texts[cellTitle])
 	texts[cellNames], texts[cellPhones] = released.Join("、", names...), released.Join("、", phones...)
-	work, err := v.workTexts(f, said.Title)
+	work, err := v.workTexts(f, said.Words)
 	return append(texts, work...), err
 }
 

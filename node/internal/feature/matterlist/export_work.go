@@ -27,8 +27,8 @@ var workColumns = []domain.Text{
 	{ZH: "事件小类", EN: "Topic"},
 }
 
-// workTexts fills workColumns. The title stands for the complaint, and a result has its words once it is checked.
-func (v *viewer) workTexts(f lookup.Found, title exportText) ([]exportText, error) {
+// workTexts fills workColumns. The complaint is the desk's wording, and a result has its words once it is checked.
+func (v *viewer) workTexts(f lookup.Found, said protection.Words[released.Export]) ([]exportText, error) {
 	worked, err := v.workedOn(f)
 	if err != nil {
 		return nil, err
@@ -52,8 +52,12 @@ func (v *viewer) workTexts(f lookup.Found, title exportText) ([]exportText, erro
 	if redone {
 		rating = released.Say[released.Export](v.view.Lang, "%s（重办前）", "%s (before it was redone)").Fill(rating)
 	}
-	about, err := v.topicText(f, title)
-	return []exportText{title, words, released.Time[released.Export](result.At(), "2006-01-02 15:04"), rating, about}, err
+	var complaint exportText
+	if said.Worded {
+		complaint = said.Story
+	}
+	about, err := v.topicText(f, said.Title)
+	return []exportText{complaint, words, released.Time[released.Export](result.At(), "2006-01-02 15:04"), rating, about}, err
 }
 
 // topicText names the topic of an event. A private one is named only beside its title.

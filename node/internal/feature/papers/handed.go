@@ -84,6 +84,7 @@ func (p *filler) stood(f lookup.Found, at int64, cried map[string]bool) []string
 	then.Record = records.AsOf(f.Record, at)
 	name, err := v.CalledMatter(f)
 	p.keep(err)
+	name = strings.TrimPrefix(name, f.Record.Number+" ") // The number has its own column.
 	cries := cried[f.Record.ID.String()]
 	for _, child := range f.Record.Children {
 		takesIn := func(e domain.Entry) bool { return e.Effect == domain.MergeFrom && e.Inputs["record"] == child.String() }

@@ -1,6 +1,7 @@
 package window
 
 import (
+	"maps"
 	"net/http"
 	"net/url"
 
@@ -59,12 +60,19 @@ func (p *page) Switch(name, value string) string {
 	} else if is {
 		return "/receipt?" + query.Encode() + "#" + h.Token()
 	}
-	for _, kept := range []string{"wish", "village", "service"} {
-		if p.Values[kept] != "" {
-			query.Set(kept, p.Values[kept])
+	maps.Copy(query, p.choices())
+	return "?" + query.Encode()
+}
+
+// choices are what the address of a form says beside its path.
+func (p *page) choices() url.Values {
+	query := url.Values{}
+	for _, name := range []string{"wish", "village", "service"} {
+		if value := p.Values[name]; value != "" && len(value) <= maxShort {
+			query.Set(name, value)
 		}
 	}
-	return "?" + query.Encode()
+	return query
 }
 
 // otherPages are what a number opens in place of a matter's progress. The state names the template.
@@ -99,8 +107,9 @@ func (w *Window) otherPage(p *page, r *http.Request, s *sent, h *held, refused e
 	if err != nil {
 		return err
 	}
-	answered := &wire.Answer{Matter: h.Matter, State: wire.StateQuestionAnswered}
-	p.Name, p.Title = answered.State, p.In(otherPages[answered.State])
 	m := &wire.Message{Act: wire.ActAdvise, Number: h.Number, Matter: h.Matter, Text: text, Lang: p.Lang}
-	return w.send(h.of.Tenant, form, m, nil, answered, h.key)
+	h.Answer = wire.Answer{Matter: h.Matter, State: wire.StateQuestionAnswered}
+	p.Name, p.Title = h.State, p.In(otherPages[h.State])
+	_, err = w.send(h.of.Tenant, form, m, nil, h)
+	return err
 }

@@ -87,7 +87,7 @@ func (w *Window) opinion(p *page, r *http.Request, s *sent, n *wire.News, text s
 	}
 	receipt := wire.ReceiptOf(form)
 	m := &wire.Message{Act: wire.ActOpinion, Number: receipt.Number, Matter: n.ID, Text: text, Lang: p.Lang}
-	if err := w.send(p.Code, form, m, nil, &wire.Answer{}, receipt.Key(passwords.Key)); err != nil {
+	if _, err := w.send(p.Code, form, m, nil, &held{Receipt: receipt, key: receipt.Key(passwords.Key)}); err != nil {
 		return err
 	}
 	p.Name, p.Title = "thanks", p.T("意见已收到，谢谢", "Thank you for your opinion")
@@ -108,22 +108,39 @@ func (w *Window) begin(p *page, r *http.Request, s *sent, m *wire.Message) error
 	if err != nil {
 		return err
 	}
-	receipt := wire.ReceiptOf(form)
-	key := receipt.Key(passwords.Key)
-	m.Number, m.Answer = receipt.Number, key[:]
-	first := &wire.Answer{Title: wire.TitleOf(m.Text), State: wire.StateSent, Phone: p.Town.Phone, Files: len(s.pictures), Lines: []wire.Line{
-		{At: w.now().UnixMilli(), What: domain.Text{ZH: "已提交", EN: "Sent"}, Said: m.Text}}}
-	again, err := w.sendOnce(p.Code, form, m, s.pictures, first, key)
-	if err == nil && again && len(s.pictures) > 0 { // somebody went back for a picture; the same pictures change nothing
-		more := &wire.Message{Act: wire.ActMore, Number: m.Number, Lang: m.Lang, Confidential: m.Confidential}
-		err = w.send(p.Code, form.withPictures(s.pictures), more, s.pictures, first, key)
+	h := &held{Receipt: wire.ReceiptOf(form)}
+	h.key = h.Receipt.Key(passwords.Key)
+	again, err := w.dropSentPictures(form, s)
+	if err != nil {
+		return err
+	}
+	if again {
+		err = w.addPictures(p, s, form, h, m.Confidential)
+	} else {
+		m.Number, m.Answer = h.Number, h.key[:]
+		h.Answer = wire.Answer{Title: wire.TitleOf(m.Text), State: wire.StateSent, Phone: p.Town.Phone, Files: len(s.pictures),
+			Lines: []wire.Line{{At: p.Now, What: domain.Text{ZH: "已提交", EN: "Sent"}, Said: m.Text}}}
+		_, err = w.send(p.Code, form, m, s.pictures, h)
 	}
 	if err != nil {
 		return err
 	}
-	p.Name, p.Title, p.Data = "sent", p.T("已经提交", "It was sent"), &held{Receipt: receipt, Answer: *first, key: key}
+	p.Name, p.Title, p.Data = "sent", p.T("已经提交", "It was sent"), h
 	if !m.Notify { // The page promises no message that will not come.
 		delete(p.Values, "notify")
 	}
 	return nil
+}
+
+// addPictures opens the receipt of a report that came again, and adds the pictures for which its sender went back.
+func (w *Window) addPictures(p *page, s *sent, form ticket, h *held, confidential bool) error {
+	if opens, err := w.unseal(h); err != nil || !opens || h.State == wire.StateReplaced {
+		return cmp.Or[error](err, errOutdated)
+	}
+	if len(s.pictures) == 0 {
+		return nil
+	}
+	h.Files += len(s.pictures)
+	_, err := w.send(p.Code, form, &wire.Message{Act: wire.ActMore, Number: h.Number, Lang: p.Lang, Confidential: confidential}, s.pictures, h)
+	return err
 }

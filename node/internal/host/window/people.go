@@ -66,6 +66,7 @@ type page struct {
 	KeptNames []string
 	NotKept   bool // there was no room for them
 	sent      *sent
+	returning returning
 
 	outOfContact bool
 }
@@ -96,7 +97,7 @@ func (w *Window) people() http.Handler {
 	mux.HandleFunc("GET /{town}/services", w.show(w.services))
 	mux.HandleFunc("GET /{town}/services/{id}", w.show(w.service))
 	mux.HandleFunc("GET /{town}/reading", w.show(w.reading))
-	mux.HandleFunc("GET /receipt", w.show(w.ask))
+	mux.HandleFunc("GET /receipt", w.show(w.askOrReopen))
 	mux.HandleFunc("POST /receipt", w.show(w.receipt))
 	mux.HandleFunc("GET /task", w.show(w.openTask))
 	mux.HandleFunc("POST /task", w.show(w.task))
@@ -130,46 +131,66 @@ func asset(name string) http.HandlerFunc {
 // errNoPage: the address names nothing.
 var errNoPage = errors.New("window: no such page")
 
-// errOutdated answers a form that the page no longer offers. A reload sends such a form again.
+// errOutdated answers a form that the page no longer offers.
 var errOutdated = &fault{"情况已有变化，这一项现在不能再提交；以前提交的仍然有效",
 	"Things have changed, and this can no longer be sent. What you sent earlier still counts."}
 
-// show runs a handler and writes its page; a fault stands on the page where it arose.
+// show answers a request with the page of a handler, or with a redirect to it if the request sent a form.
 func (w *Window) show(do func(*page, *http.Request) error) http.HandlerFunc {
 	return func(out http.ResponseWriter, r *http.Request) {
+		browser, keepsCookies := browserKey(out, r)
 		p := &page{Lang: choice(out, r, "lang", "zh", "en"), Big: choice(out, r, "big", "0", "1") == "1", Here: r.URL.Path,
-			Ticket: w.newTicket(), Values: map[string]string{}, Filing: w.filing, Demo: w.demo, Now: w.now().UnixMilli()}
+			Ticket: w.newTicket(), Values: map[string]string{}, Filing: w.filing, Demo: w.demo, Now: w.now().UnixMilli(),
+			returning: w.returningOf(r, browser)}
 		r.Body = &patient{http.MaxBytesReader(out, r.Body, maxBody), http.NewResponseController(out)}
-		status := http.StatusOK
-		err := w.enter(p, r)
-		if err == nil {
-			err = do(p, r)
+		var address string
+		var err error
+		answer, waits := w.waiting.take(p.returning.Page, browser, w.now())
+		if !waits {
+			answer, err = w.write(p, r, do)
 		}
-		var wrong *fault
+		if err == nil && r.Method == http.MethodPost && keepsCookies {
+			address, err = w.redirect(p, r, browser, answer)
+		}
+		out.Header().Set("Cache-Control", "no-store")
 		switch {
-		case errors.As(err, &wrong):
-			status, p.Fault = http.StatusUnprocessableEntity, p.T(wrong.zh, wrong.en)
-			errors.As(err, &p.Mistakes)
-			w.keepPictures(p)
-		case errors.Is(err, errNoPage):
-			status, p.Name, p.Title = http.StatusNotFound, "lost", p.T("没有这个页面", "There is no such page")
 		case err != nil:
-			w.log.Error("a page failed", "path", r.URL.Path, "err", err)
-			status, p.Name, p.Title = http.StatusInternalServerError, "failed", p.T("没有发送成功", "It was not sent")
-		}
-		if p.sent != nil {
-			p.sent.close()
-		}
-		var body bytes.Buffer
-		if err := templates.ExecuteTemplate(&body, "page", p); err != nil {
 			w.log.Error("a page cannot be written", "page", p.Name, "err", err)
 			http.Error(out, "", http.StatusInternalServerError)
-			return
+		case address != "":
+			http.Redirect(out, r, address, http.StatusSeeOther)
+		default:
+			out.Header().Set("Content-Type", "text/html; charset=utf-8")
+			_ = deliver(out, r, answer.status, answer.body, answer.closed) // whoever went away asks again
 		}
-		out.Header().Set("Content-Type", "text/html; charset=utf-8")
-		out.Header().Set("Cache-Control", "no-store")
-		_ = deliver(out, r, status, body.Bytes(), p.isClosed()) // whoever went away asks again
 	}
+}
+
+// write runs a handler and writes its page; a fault stands on the page where it arose.
+func (w *Window) write(p *page, r *http.Request, do func(*page, *http.Request) error) (written, error) {
+	status := http.StatusOK
+	err := w.enter(p, r)
+	if err == nil {
+		err = do(p, r)
+	}
+	var wrong *fault
+	switch {
+	case errors.As(err, &wrong):
+		status, p.Fault = http.StatusUnprocessableEntity, p.T(wrong.zh, wrong.en)
+		errors.As(err, &p.Mistakes)
+		w.keepPictures(p)
+	case errors.Is(err, errNoPage):
+		status, p.Name, p.Title = http.StatusNotFound, "lost", p.T("没有这个页面", "There is no such page")
+	case err != nil:
+		w.log.Error("a page failed", "path", r.URL.Path, "err", err)
+		status, p.Name, p.Title = http.StatusInternalServerError, "failed", p.T("没有发送成功", "It was not sent")
+	}
+	if p.sent != nil {
+		p.sent.close()
+	}
+	var body bytes.Buffer
+	err = templates.ExecuteTemplate(&body, "page", p)
+	return written{status, body.Bytes(), p.isClosed()}, err
 }
 
 // Body gives the inner part of a page.
@@ -468,6 +489,15 @@ func (w *Window) ask(p *page, r *http.Request) error {
 	return nil
 }
 
+// askOrReopen shows a receipt again whose page was reloaded, and otherwise asks for one.
+func (w *Window) askOrReopen(p *page, r *http.Request) error {
+	h, opens, err := w.reopen(p.returning)
+	if err != nil || !opens {
+		return cmp.Or(err, w.ask(p, r))
+	}
+	return w.showReceipt(p, r, &sent{}, &h, nil)
+}
+
 // receipt shows how far a matter got, and takes what its owner adds.
 func (w *Window) receipt(p *page, r *http.Request) error {
 	if err := w.ask(p, r); err != nil {
@@ -481,6 +511,10 @@ func (w *Window) receipt(p *page, r *http.Request) error {
 	if err != nil {
 		return err
 	}
+	return w.showReceipt(p, r, s, &h, refused)
+}
+
+func (w *Window) showReceipt(p *page, r *http.Request, s *sent, h *held, refused error) error {
 	if h.isTask() {
 		return errNoPage
 	}
@@ -489,9 +523,9 @@ func (w *Window) receipt(p *page, r *http.Request) error {
 	if err := w.enter(p, r); err != nil && !errors.Is(err, errNoPage) { // it may have left
 		return err
 	}
-	p.Name, p.Title, p.Data = "progress", h.Title, &h
+	p.Name, p.Title, p.Data = "progress", h.Title, h
 	if _, other := otherPages[h.State]; other {
-		return w.otherPage(p, r, s, &h, refused)
+		return w.otherPage(p, r, s, h, refused)
 	}
 	if len(h.Parts) > 0 {
 		p.Title = fmt.Sprintf(p.T("您反映的 %d 件事", "Your %d matters"), len(h.Parts)+1)
@@ -500,7 +534,7 @@ func (w *Window) receipt(p *page, r *http.Request) error {
 		p.Name = "notices"
 	}
 	if act := s.fields["act"]; act != "" && refused == nil {
-		return w.act(p, r, s, act, &h)
+		return w.act(p, r, s, act, h)
 	}
 	return refused
 }
@@ -549,62 +583,60 @@ func (w *Window) act(p *page, r *http.Request, s *sent, act string, h *held) err
 	if err != nil {
 		return err
 	}
+	again, err := w.dropSentPictures(form, s)
+	if err == nil && (!again || len(s.pictures) > 0) {
+		var m *wire.Message
+		if m, err = h.take(p, s, act); m == nil {
+			return err
+		}
+		again, err = w.send(h.of.Tenant, form, m, s.pictures, h)
+	}
+	if p.Done = p.T("已提交", "Sent"); again {
+		p.Done = p.T("这一条此前已提交过，这次没有再提交", "You sent this before, so it was not sent again")
+	}
+	return err
+}
+
+// take makes a message of a form, and enters it in the answer that the receipt shows. It returns nil if there is none to send.
+func (h *held) take(p *page, s *sent, act string) (m *wire.Message, err error) {
 	about := h.part(s.fields["part"])
 	if about == nil && act == wire.ActMore { // The part was merged back meanwhile.
 		about = &h.Answer
 	} else if about == nil {
-		return errOutdated
+		return nil, errOutdated
 	}
-	m := &wire.Message{Act: act, Number: h.Number, Matter: about.Matter, Lang: p.Lang, Confidential: s.fields["confidential"] != ""}
+	m = &wire.Message{Act: act, Number: h.Number, Matter: about.Matter, Lang: p.Lang, Confidential: s.fields["confidential"] != ""}
 	if m.Text, err = s.text("text", maxText, wordsOfText); err != nil {
-		return err
+		return nil, err
 	}
 	m.Text = s.withAnswer(m.Text)
-	line := wire.Line{At: w.now().UnixMilli(), Said: m.Text}
+	line := wire.Line{At: p.Now, Said: m.Text}
 	switch {
 	case act == wire.ActMore && (m.Text != "" || len(s.pictures) > 0):
 		line.What = domain.Text{ZH: "您补充了情况", EN: "You added something"}
 	case act == wire.ActMore:
-		return wrongField("text", "请写一句话，或选一张照片", "Write a sentence, or choose a picture.")
+		return nil, wrongField("text", "请写一句话，或选一张照片", "Write a sentence, or choose a picture.")
 	case act == wire.ActWithdraw && about.State != wire.StateDone:
 		line.What = domain.Text{ZH: "您请求撤回", EN: "You asked to withdraw it"}
 	case act == wire.ActRate && about.Rates && s.has("rating", "satisfied", "fair", "dissatisfied"):
 		m.Rating, about.Rated, about.Rates = s.fields["rating"], s.fields["rating"], false
 		line.What = domain.Text{ZH: "您作了评价", EN: "You rated it"}
 	case act == wire.ActRate && about.Rates:
-		return &fault{"请选择是否满意", "Choose whether you are satisfied."}
-	case act == wire.ActRate && about.Rated != "" && about.Rated == s.fields["rating"]: // The page was reloaded.
-		p.Done = p.T("已提交", "Sent")
-		return nil
+		return nil, &fault{"请选择是否满意", "Choose whether you are satisfied."}
 	case act == wire.ActRate, act == wire.ActWithdraw:
-		return errOutdated
-	case act == wire.ActRead:
-		if !h.reads(s.fields["notice"]) {
-			return nil // a bad line sent it twice
-		}
+		return nil, errOutdated
+	case act == wire.ActRead && h.reads(s.fields["notice"]):
 		m.Notice = s.fields["notice"]
-		return w.send(h.of.Tenant, form, m, nil, &h.Answer, h.key)
+		return m, nil
+	case act == wire.ActRead: // Somebody else of the firm has read it.
+		return nil, nil
 	case act == wire.ActFixed:
-		if is, err := h.fixes(s, m); !is {
-			return err
-		}
-		return w.send(h.of.Tenant, form.withPictures(s.pictures), m, s.pictures, &h.Answer, h.key)
+		return h.fixes(s, m)
 	case act == wire.ActCheck:
-		if is, err := h.checks(s, m); !is {
-			return err
-		}
-		return w.send(h.of.Tenant, form, m, nil, &h.Answer, h.key)
+		return h.checks(s, m)
 	default:
-		return errNoPage
+		return nil, errNoPage
 	}
-	if n := len(about.Lines); n == 0 || about.Lines[n-1].What != line.What || about.Lines[n-1].Said != line.Said { // or sent again
-		about.Lines = append(about.Lines, line)
-	}
-	about.Files += len(s.pictures)
-	again, err := w.sendOnce(h.of.Tenant, form.withPictures(s.pictures), m, s.pictures, &h.Answer, h.key)
-	if again {
-		about.Files -= len(s.pictures)
-	}
-	p.Done = p.T("已提交", "Sent")
-	return err
+	about.Lines, about.Files = append(about.Lines, line), about.Files+len(s.pictures)
+	return m, nil
 }

@@ -21,6 +21,8 @@ import (
 	"time"
 	"unicode/utf8"
 
+	"go.etcd.io/bbolt"
+
 	"github.com/fengqiao/fengqiao/cluster/envelope/disk"
 	"github.com/fengqiao/fengqiao/node/internal/lib/media"
 	"github.com/fengqiao/fengqiao/node/internal/lib/photo"
@@ -276,31 +278,50 @@ func (s *store) hold(in io.Reader) (p picture, err error) {
 	return p, nil
 }
 
-// send seals a message to its organisation and keeps it.
-func (w *Window) send(tenant string, form ticket, m *wire.Message, pictures []picture, shown *wire.Answer, key seal.Key) error {
-	_, err := w.sendOnce(tenant, form, m, pictures, shown, key)
-	return err
+// mark is what the store remembers of a form that it has taken, or of one of its pictures.
+func (t ticket) mark(pictures ...picture) []byte { return t.withPictures(pictures).derive("form") }
+
+// dropSentPictures reports whether a form was sent before, and leaves it only the pictures that it did not bring then.
+// Somebody may go back for one more, and a browser that repeats a form may leave some out.
+func (w *Window) dropSentPictures(form ticket, s *sent) (again bool, err error) {
+	err = w.store.db.View(func(tx *bbolt.Tx) error {
+		forms := tx.Bucket(bucketForms)
+		again = forms.Get(form.mark()) != nil
+		s.pictures = slices.DeleteFunc(s.pictures, func(p picture) bool {
+			known := forms.Get(form.mark(p)) != nil
+			if known {
+				(&sent{pictures: []picture{p}}).close()
+			}
+			return known
+		})
+		return nil
+	})
+	return again, err
 }
 
-// sendOnce also reports whether the form was sent before, in which case nothing is kept.
-func (w *Window) sendOnce(
-	tenant string, form ticket, m *wire.Message, pictures []picture, shown *wire.Answer, key seal.Key,
-) (again bool, err error) {
+// send seals a message to its organisation, and keeps it with the answer that its receipt shows from now on.
+// If the form was sent before, nothing is kept, and h is what the receipt has shown since.
+func (w *Window) send(tenant string, form ticket, m *wire.Message, pictures []picture, h *held) (again bool, err error) {
+	out := &message{tenant: tenant, number: m.Number, at: w.now().UnixMilli(), form: form.mark(pictures...), key: seal.NewKey(),
+		marks: [][]byte{form.mark()}, first: m.Act == wire.ActReport || m.Act == wire.ActOpinion}
 	for _, p := range pictures {
-		m.Files = append(m.Files, p.Picture)
+		m.Files, out.marks = append(m.Files, p.Picture), append(out.marks, form.mark(p))
 	}
-	out := &message{tenant: tenant, number: m.Number, at: w.now().UnixMilli(), form: form.derive("form"), key: seal.NewKey(),
-		withPictures: form.withPictures(pictures).derive("form"), first: m.Act == wire.ActReport || m.Act == wire.ActOpinion}
+	if out.first { // Its number follows from the form, whatever pictures that has.
+		out.form = form.mark()
+	}
 	if m.Act == wire.ActOpinion {
 		out.until = w.now().Add(opinionLife).UnixMilli()
 	}
-	if out.answer, err = shown.Seal(key, m.Number); err != nil {
+	if out.answer, err = h.Answer.Seal(h.key, m.Number); err != nil {
 		return false, err
 	}
 	if err := w.store.seal(out, m, pictures); err != nil {
 		return false, err
 	}
-	if again, err = w.store.keep(out); err == nil && !again {
+	if again, err = w.store.keep(out); err == nil && again {
+		_, err = w.unseal(h)
+	} else if err == nil {
 		w.contact.expect(tenant, w.now().Add(fetchedWithin))
 		w.came.ring()
 	}

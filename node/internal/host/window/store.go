@@ -169,9 +169,12 @@ func (s *store) keep(m *message) (again bool, err error) {
 		if err := s.stamp(tx, m, &t); err != nil {
 			return err
 		}
-		forms := tx.Bucket(bucketForms)
-		return errors.Join(write(tx, bucketTenants, []byte(m.tenant), t), forms.Put(m.form, stampOf(m.at)),
-			forms.Put(m.withPictures, stampOf(m.at)))
+		for _, mark := range append(m.marks, m.form) {
+			if err := tx.Bucket(bucketForms).Put(mark, stampOf(m.at)); err != nil {
+				return err
+			}
+		}
+		return write(tx, bucketTenants, []byte(m.tenant), t)
 	})
 	if err != nil || again {
 		if e := os.Remove(m.file); !errors.Is(e, fs.ErrNotExist) { // it may have its place already
@@ -447,7 +450,7 @@ type message struct {
 	tenant, number string
 	at             int64
 	form           []byte // hash of what tells one sending of a form from another
-	withPictures   []byte // the same with its pictures
+	marks [][]byte // of the form and of each picture, see dropSentPictures
 	file           string // whole and on the disk
 	body           envelope.Hash
 	size           int64

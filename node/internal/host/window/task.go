@@ -13,14 +13,19 @@ import (
 // A task's link opens one matter for the unit that has it. Anybody in a chat group may hold the link, and only a button acts.
 
 // openTask is the page that a link names. It is the same for every task, so a preview shows nothing. Its script posts the token.
-func (w *Window) openTask(p *page, _ *http.Request) error {
+// A page that was reloaded shows its task again.
+func (w *Window) openTask(p *page, r *http.Request) error {
 	p.Name, p.Title = "task_opens", p.T("交办事项", "A task")
-	return nil
+	h, opens, err := w.reopen(p.returning)
+	if err != nil || !opens || !h.isTask() {
+		return err
+	}
+	return w.showTask(p, r, &sent{}, &h, nil)
 }
 
 // task shows a task, and takes an answer to it.
 func (w *Window) task(p *page, r *http.Request) error {
-	_ = w.openTask(p, r) // It cannot fail.
+	p.Name, p.Title = "task_opens", p.T("交办事项", "A task")
 	s, refused := w.open(p, r)
 	if refused != nil && (s == nil || s.fields["reply"] == "" || !errors.As(refused, new(*fault))) {
 		return refused
@@ -69,16 +74,19 @@ func (w *Window) answerTask(p *page, s *sent, h *held) error {
 	if m.Reply == wire.TaskProgress {
 		form = form.derive(w.now().In(beijing).Format("2006-01-02"))
 	}
-	form = ticket(form.derive(fmt.Sprintf("task %d %q %q %q", m.Round, m.Reply, m.Name, m.Text))).withPictures(s.pictures)
+	form = form.derive(fmt.Sprintf("task %d %q %q %q", m.Round, m.Reply, m.Name, m.Text))
 	current := h.Task != nil && h.Task.Round == m.Round
-	if current {
-		h.Task.Replies = append(h.Task.Replies, wire.TaskReply{At: p.Now, Reply: m.Reply})
+	again, err := w.dropSentPictures(form, s)
+	if err == nil && (!again || len(s.pictures) > 0) {
+		if current {
+			h.Task.Replies = append(h.Task.Replies, wire.TaskReply{At: p.Now, Reply: m.Reply})
+		}
+		again, err = w.send(h.of.Tenant, form, m, s.pictures, h)
 	}
-	again, err := w.sendOnce(h.of.Tenant, form, m, s.pictures, &h.Answer, h.key)
-	if again && current {
-		h.Task.Replies = h.Task.Replies[:len(h.Task.Replies)-1]
+	if p.Values, p.Done = map[string]string{"name": m.Name}, p.T("已提交：", "Sent: "); again {
+		p.Done = p.T("此前已提交：", "Sent before: ")
 	}
-	p.Values, p.Done = map[string]string{"name": m.Name}, p.T("已提交：", "Sent: ")+p.In(wire.TaskActs[m.Reply])
+	p.Done += p.In(wire.TaskActs[m.Reply])
 	if !current {
 		p.Done += p.T("。这件事已有变化，回复会转给值班室", ". The task has changed meanwhile, so this goes to the duty desk.")
 	}

@@ -41,6 +41,7 @@ type Window struct {
 	limits  limits
 	contact contact
 	kept    keptPictures
+	waiting waitingPages
 	space   *diskspace.Watch
 	now     func() time.Time
 	filing  filing
@@ -89,6 +90,7 @@ func ServeWithClock(ctx context.Context, o Options, now func() time.Time) error 
 		select {
 		case <-tidy.C:
 			w.kept.tidy(w.now())
+			w.waiting.tidy(w.now())
 			if err := w.store.forget(w.now()); err != nil {
 				o.Log.Error("what has had its time stays", "err", err)
 			}

@@ -77,7 +77,7 @@ func (rd Reader) read(def *domain.Definition, r *domain.Record, path []envelope.
 		return Told{}, nil
 	}
 	told, path := Own(def, r), append(slices.Clip(path), r.ID)
-	err := errors.Join(rd.addSuccessors(&told, r, path), rd.addLeads(&told, r, path))
+	err := errors.Join(rd.addSuccessors(&told, r, path), rd.addLead(&told, r, path))
 	slices.SortStableFunc(told.Texts, func(a, b Text) int { return cmp.Compare(a.Entry.At, b.Entry.At) })
 	return told, err
 }
@@ -137,41 +137,35 @@ func successorsOf(r *domain.Record) (ids []envelope.RecordID) {
 	return ids
 }
 
-// addLeads adds the texts that were written for all reporters while r was merged into another matter.
-func (rd Reader) addLeads(told *Told, r *domain.Record, path []envelope.RecordID) error {
-	for i, e := range r.Steps {
-		if e.Effect != domain.MergeInto {
-			continue
-		}
-		id, err := envelope.ParseRecordID(records.Text(e.Inputs["record"]))
-		if err != nil {
-			return err
-		}
-		lead, def, err := rd.Find(id)
-		if err != nil {
-			return err
-		}
-		if lead == nil || def.ID != r.Definition.ID { // A successor that was taken back is merged into its source.
-			continue
-		}
-		other, err := rd.read(def, lead, path)
-		if err != nil {
-			return err
-		}
-		ended := slices.IndexFunc(r.Steps[i:], func(e domain.Entry) bool { return e.Effect == domain.UnmergeFrom })
-		for _, text := range other.Texts {
-			if text.Shared && text.Entry.At >= e.At && (ended < 0 || text.Entry.At <= r.Steps[i+ended].At) {
-				told.Texts = append(told.Texts, text)
-			}
-		}
-		if ended < 0 && r.Merged() {
-			if other.Final != nil && records.IsTicket(r) && r.Reporter != lead.Custodian && r.Reporter != lead.Reporter {
-				alone := *other.Final // The box that answers this ticket has no key to the lead, so the desk owes it an answer of its own.
-				alone.Shared, other.Final = false, &alone
-			}
-			told.follow(other, e.At, !released.Withheld(def, lead))
+// addLead adds the texts that were written for all reporters since r was merged. A separated matter keeps none of them.
+func (rd Reader) addLead(told *Told, r *domain.Record, path []envelope.RecordID) error {
+	if !r.Merged() {
+		return nil
+	}
+	lead, def, err := rd.Find(r.Parent)
+	if lead == nil || def.ID != r.Definition.ID { // A successor that was taken back is merged into its source.
+		return err
+	}
+	other, err := rd.read(def, lead, path)
+	if err != nil {
+		return err
+	}
+	var since int64
+	for _, e := range r.Steps {
+		if e.Effect == domain.MergeInto {
+			since = e.At
 		}
 	}
+	for _, text := range other.Texts {
+		if text.Shared && text.Entry.At >= since {
+			told.Texts = append(told.Texts, text)
+		}
+	}
+	if other.Final != nil && records.IsTicket(r) && r.Reporter != lead.Custodian && r.Reporter != lead.Reporter {
+		alone := *other.Final // The box that answers this ticket has no key to the lead, so the desk owes it an answer of its own.
+		alone.Shared, other.Final = false, &alone
+	}
+	told.follow(other, since, !released.Withheld(def, lead))
 	return nil
 }
 

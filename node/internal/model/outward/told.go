@@ -75,12 +75,17 @@ func (t Told) LastSealed() *Text {
 
 // Own returns what a matter's own history has told, without the matters that it was merged into or converted to.
 func Own(def *domain.Definition, r *domain.Record) (t Told) {
-	state := ""
+	state, unmerged := "", 0 // how many texts it had before it was merged
 	for _, e := range history(r) {
 		text := Text{AnswerMark: marks.AnswerOf(e), Of: r, Entry: e, sealed: records.FullValue(e.Sealed, marks.InAnswer)}
 		step, known := def.Step(stepOf(e))
 		if known {
 			text.Occasion = OccasionOf(def, step, state)
+		}
+		if e.Effect == domain.MergeInto {
+			unmerged = len(t.Texts)
+		} else if e.Effect == domain.UnmergeFrom { // What the desk passed on meanwhile was the other matter's result.
+			t.Texts = slices.Concat(t.Texts[:unmerged], slices.DeleteFunc(t.Texts[unmerged:], isResult))
 		}
 		if e.To != "" && e.To != state {
 			t.move(def, e)
