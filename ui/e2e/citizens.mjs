@@ -62,7 +62,8 @@ async function complaint({ test, open, duty, find, citizen, messages }) {
     assert((await promises()).join() === promised, 'a promise moved')
     await citizen.page.getByLabel('满意', { exact: true }).check()
     await citizen.submit('评价')
-    await citizen.page.goBack().catch(() => undefined) // A browser may ask before it sends a form again.
+    await citizen.page.reload()
+    assert(!(await citizen.page.getByRole('status').count()), 'a reload claims to have sent something')
     await desk.context().close()
   })
 

@@ -104,8 +104,6 @@ export default async function ({ url, window, context, signIn, test }) {
     await hands.click(desk.getByRole('button', { name: '对比' }))
     const dialog = desk.getByRole('dialog')
     await dialog.getByText('用同一个结果自动办结并答复').waitFor()
-    await hands.click(dialog.locator('.reason'))
-    await hands.click(desk.getByRole('option').first())
     await hands.click(dialog.locator('.btn.main'))
     await desk.getByText('已转为信访事项，现在').waitFor()
     await hands.atMost('two channels are joined', { forms: 1, clicks: 4 })

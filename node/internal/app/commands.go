@@ -55,6 +55,8 @@ type commandsFromMatters interface {
 	EndAlarm(ctx context.Context, id envelope.RecordID, cause matter.Cause, note string) error
 	// AcknowledgeAlarms acknowledges the alarms raised until a time, except emergencies.
 	AcknowledgeAlarms(ctx context.Context, caller policy.Caller, until int64) error
+	// CheckDeadlinesSoon has the cards that are due issued now instead of with the next round. It does not wait for them.
+	CheckDeadlinesSoon()
 	// CheckDefinition parses and checks the YAML of a record type.
 	CheckDefinition(yaml []byte) (*domain.Definition, error)
 	// AdoptDefinition puts a record type in force.

@@ -16,8 +16,10 @@ const later = computed(() => {
   const checked = props.reviewed.some(({ field }) => field.key === 'result') ? result.value : returned.value
   return props.record && checked ? saidAfter(props.record, checked) : []
 })
-const author = ({ actor, ...e }: TimelineEntry) =>
-  [actor.organisation_name, actor.name, e.via, dateTime(e.happened_at || e.at)].filter(Boolean).join(' · ')
+function author({ actor, ...e }: TimelineEntry) {
+  const who = e.for ? [e.for, t('step.recordedBy', { name: actor.name })] : [actor.organisation_name, actor.name]
+  return [...who, e.via, dateTime(e.happened_at || e.at)].filter(Boolean).join(' · ')
+}
 </script>
 
 <template>

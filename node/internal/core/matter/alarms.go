@@ -255,6 +255,14 @@ func (b *Matters) IssueDueCards(ctx context.Context) error {
 	return errors.Join(b.Ledger.Added.Jobs.RunNow(ctx, erasuresJob), b.Ledger.Added.Jobs.RunNow(ctx, deadlinesJob))
 }
 
+// CheckDeadlinesSoon has the next round of cards and alarms begin now, and does not wait for it.
+func (b *Matters) CheckDeadlinesSoon() {
+	select {
+	case b.overdue <- struct{}{}:
+	default:
+	}
+}
+
 func (b *Matters) checkDeadlines(ctx context.Context) error {
 	now, quality := b.Ledger.Clock.Now()
 	if quality != envelope.TimeSet && quality != envelope.TimeSynced || b.Ledger.Organisation() == "" {

@@ -40,6 +40,7 @@ type Matters struct {
 	startedAt int64         // Unix ms
 	caughtUp  atomic.Bool   // with the county, since the start
 	arrived   chan struct{} // something of other boxes came
+	overdue   chan struct{} // matters came in whose deadlines may have passed already
 	unhandled chan struct{} // a step left an accusation with nobody who can move it on
 
 	// erasingDue is held while due records are erased. Their destruction reads the whole journal and store, so it waits for the last.
@@ -67,14 +68,14 @@ func (b *Matters) prepare() {
 	b.StepHooks.Alarms = b.coreAlarmRules()
 	b.StepHooks.Codes = map[string]func(*domain.Definition, string) (bool, error){}
 	b.StepHooks.Entries = map[string]EntryType{}
-	b.arrived, b.unhandled = make(chan struct{}, 1), make(chan struct{}, 1)
+	b.arrived, b.overdue, b.unhandled = make(chan struct{}, 1), make(chan struct{}, 1), make(chan struct{}, 1)
 	b.Ledger.Added.Loads = append(b.Ledger.Added.Loads, b.noteStart)
 	b.Ledger.Added.Lists = append(b.Ledger.Added.Lists, originIndex)
 	b.Ledger.Added.Carried = append(b.Ledger.Added.Carried, b.arrive)
 	b.Ledger.Added.Guards = append(b.Ledger.Added.Guards, b.guardSent)
 	b.Ledger.Added.Health = append(b.Ledger.Added.Health, b.ErasingCheck, b.namedCheck)
 	b.Ledger.Added.Jobs.Add(
-		jobs.Job{Name: deadlinesJob, InTrial: true, Every: superviseEvery, Run: b.checkDeadlines},
+		jobs.Job{Name: deadlinesJob, InTrial: true, Every: superviseEvery, Wake: b.overdue, Run: b.checkDeadlines},
 		jobs.Job{Name: erasuresJob, InTrial: true, Every: superviseEvery, Run: b.eraseDue},
 		jobs.Job{Name: "erasing.catch_up", Every: superviseEvery, Run: b.catchUpForErasures},
 		jobs.Job{Name: "erasing.destroy", InTrial: true, Every: eraseEvery, Wake: b.Ledger.Lifecycle.Erased, Run: b.DestroyErased},

@@ -182,7 +182,7 @@ func TestDesksAnswersLeaveAtOnceAndStay(t *testing.T) {
 
 func TestMergedReporterReadsOnlyWhatWasWrittenForAll(t *testing.T) {
 	o := open(t)
-	for _, answer := range []*string{nil, new("陈阿四门口的灯已修好。")} {
+	for _, answer := range []*string{nil, new("陈阿四先生门口的灯已修好。")} {
 		lead, second := o.call(fields{"reporter_name": "陈阿四"}), o.call(nil)
 		o.take("duty", second, "merge_into", matter.Input{Inputs: fields{"record": lead.String(), "reason": "same_matter"}})
 		o.take("duty", lead, "reply", matter.Input{Note: "明天去您家。"})

@@ -152,6 +152,9 @@ func TestOneVisitServesAPatrolAnInspectionAndACampaign(t *testing.T) {
 	if parts := fmt.Sprint(first["parts"]); parts != fmt.Sprint([]string{found[0].ID, found[1].ID, found[2].ID}) {
 		t.Errorf("the pictures go to %s, and %+v was found", parts, found)
 	}
+	if same, err := b.System.Search.Duplicates(t.Context(), b.People["duty"], hazard.ID); err != nil || len(same.Items) > 0 {
+		t.Errorf("the hazards of one visit pass for duplicates: %+v, %v", same.Items, err)
+	}
 	_, page = b.shown(walked.Done[0].ID)
 	for path := range page.Fields {
 		if strings.Contains(path, "point") {

@@ -300,7 +300,7 @@ func TestRemarksStandInTheirBrief(t *testing.T) {
 		}
 	}
 	apptest.Call[figures.BriefRemarks](b, "duty", "setBriefRemarks", "period=2026-03-11", figures.BriefRemarks{Text: "走访王小明，电话13812345678"})
-	for _, text := range []string{printed(b, ""), briefOf(b, "period=2026-03-18").EarlierRemarks} {
+	for _, text := range []string{printed(b, ""), briefOf(b, "period=2026-03-18").EarlierRemarks, printed(b, "period=2026-03-18")} {
 		if !strings.Contains(text, "走访王**，电话138****5678") {
 			t.Errorf("the remarks are not masked: %s", text)
 		}

@@ -74,6 +74,7 @@ func (b *Tickets) bring(ctx context.Context, s *integration.System, file string,
 	if out.Skipped, out.Waiting = r.skipped, desk.count(); err != nil {
 		return out, err
 	}
+	b.app.Commands.CheckDeadlinesSoon() // A ticket may be late when it arrives.
 	return b.keepBatch(r, out, layouts)
 }
 

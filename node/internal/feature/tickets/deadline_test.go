@@ -146,7 +146,17 @@ func TestACardForAWrongYearGoesWithTheRightDeadline(t *testing.T) {
 	}
 }
 
-func TestADraftAnswerCountsOnceTheDeskHasSentIt(t *testing.T) {
+func TestALateTicketHasItsCardAtOnce(t *testing.T) {
+	t.Parallel()
+	h := answering(t, 5)
+	h.RunUntilIdle()
+	r := h.fromLastWeek("SX-1", "2026-03-01 17:00")
+	if h.RunUntilIdle(); h.cards(r) == "" {
+		t.Error("the card waits for the next round")
+	}
+}
+
+func TestAnAnswerCountsOnceItHasLeft(t *testing.T) {
 	t.Parallel()
 	h := answering(t, 5)
 	replied := func() int64 {
@@ -159,7 +169,10 @@ func TestADraftAnswerCountsOnceTheDeskHasSentIt(t *testing.T) {
 	if h.MustRecord(r.ID).Has("informed") || replied() != 0 {
 		t.Errorf("the caller counts as told by a draft: %d", replied())
 	}
-	if h.take("duty", r, "verify", matter.Input{Answer: &answer}); replied() != 1 {
+	if h.take("duty", r, "verify", matter.Input{Answer: &answer}); replied() != 0 {
+		t.Error("an answer counts while it lies in the outbox")
+	}
+	if h.handIn(); replied() != 1 {
 		t.Errorf("%d are answered", replied())
 	}
 }

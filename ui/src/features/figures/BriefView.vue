@@ -46,11 +46,15 @@ const quiet = computed(() => data.value && !data.value.period.later && data.valu
 const decision = ref<Decision>()
 const writing = ref(false)
 const decided = ref('')
-function changed(outcome = '') {
+watch(query, () => { decided.value = '' })
+/** The tick comes with the list that has the decision, and only on the brief on which it was made. */
+async function changed(outcome = '') {
+  const asked = query.value
   decision.value = undefined
   writing.value = false
-  decided.value = outcome
-  void load()
+  decided.value = ''
+  await load()
+  if (query.value === asked) decided.value = outcome
 }
 </script>
 

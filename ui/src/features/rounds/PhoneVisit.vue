@@ -113,7 +113,7 @@ const send = () => run(async () => {
           </button>
         </p>
         <PhotoPicker
-          v-if="photos && (faultAt(q) >= 0 || photosOf(q).length)" ref="pickers" :model-value="photosOf(q)"
+          v-if="photos && (faultAt(q) >= 0 || photosOf(q).length)" ref="pickers" :about="q" :model-value="photosOf(q)"
           @update:model-value="keepPhotos(q, $event)"
         />
       </div>

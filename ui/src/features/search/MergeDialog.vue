@@ -46,7 +46,7 @@ const main = computed(() => fixed.value || chosen.value || [...both.value].sort(
 const child = computed(() => both.value.find((r) => r.id !== main.value))
 const joins = computed(() => !mixed.value || child.value?.kind === 'event')
 const may = computed(() => (joins.value ? child.value?.actions.find((a) => a.effect === 'merge_into') : undefined))
-const reason = ref('')
+const reason = ref('same_matter')
 const reasons = computed(() => {
   const step = reference.kind(child.value?.kind ?? '')?.steps.find((s) => s.id === may.value?.step)
   const asked = step?.inputs?.find((i) => i.key === 'reason')

@@ -273,6 +273,7 @@ const en: Record<keyof typeof zh, string> = {
   'search.narrow': 'Narrow down',
   'duty.when': 'When',
   'step.late': 'It happened earlier',
+  'step.recordedBy': 'recorded by {name}',
   'step.saidLater': 'Answered later',
   'record.written': 'entered {time}',
   'now.title': 'The situation now',

@@ -257,6 +257,7 @@ export default {
   'search.narrow': '筛选',
   'duty.when': '时间',
   'step.late': '补录',
+  'step.recordedBy': '{name}代录',
   'step.saidLater': '之后又有回复',
   'record.written': '{time} 补录',
   'now.title': '当前态势',

@@ -8,12 +8,19 @@ import type { Attachment } from './outbox'
 import { shrink } from './shrink'
 import { t } from './words'
 
-const props = defineProps<{ prefix?: string; label?: string }>()
+/** `about` tells several pickers of one page apart. */
+const props = defineProps<{ prefix?: string; label?: string; about?: string }>()
 const files = defineModel<Attachment[]>({ required: true })
 const most = 9
 const busy = ref(0)
 const problem = ref('')
 let work: Promise<unknown> = Promise.resolve()
+
+// A picture that is still being shrunk ends with its page. Their number outlasts it, so that the person is told.
+const unfinished = `shrinking/${location.hash}/${props.about ?? ''}`
+const lost = ref(Number(sessionStorage.getItem(unfinished)))
+sessionStorage.removeItem(unfinished)
+watch(busy, (n) => (n ? sessionStorage.setItem(unfinished, String(n)) : sessionStorage.removeItem(unfinished)), { flush: 'sync' })
 
 /** take shrinks one after the other: a phone has memory for one. */
 function take(list: File[]) {
@@ -21,6 +28,7 @@ function take(list: File[]) {
   problem.value = list.length > room ? t('mostPhotos', { n: most }) : ''
   for (const file of list.slice(0, Math.max(0, room))) {
     busy.value++
+    lost.value = 0
     work = work.then(async () => {
       const name = `${props.prefix ?? ''}${dateTime(boxTime()).replace(/\D/g, '')}-${files.value.length + 1}`
       const small = await shrink(file, name)
@@ -66,6 +74,7 @@ defineExpose({ take, ready })
       </label>
     </template>
   </div>
+  <p v-if="lost" class="error" role="alert">{{ t('photosLost', { n: lost }) }}</p>
   <p v-if="problem" class="error" role="alert">{{ problem }}</p>
 </template>
 

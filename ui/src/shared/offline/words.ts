@@ -10,6 +10,7 @@ export const t = dictionary({
   afterPhoto: { zh: '处理后', en: 'After' },
   album: { zh: '相册视频', en: 'Gallery' },
   shrinking: { zh: '正在缩小…', en: 'Shrinking…' },
+  photosLost: { zh: '刚才有 {n} 张照片没来得及存下，请重新拍或重新选。', en: 'Pictures lost when the page closed: {n}. Add them again.' },
   removePhoto: { zh: '去掉第 {n} 张', en: 'Remove picture {n}' },
   mostPhotos: { zh: '一次最多 {n} 张', en: 'At most {n} at a time.' },
   tooLarge: { zh: '{name} 超过 64 MB，请拍短一些', en: '{name} is over 64 MB. Take a shorter one.' },
