@@ -47,6 +47,7 @@ func New(a *app.App, reg *app.Registry) {
 		}),
 	})
 	reg.RecordSection(s.declare)
+	reg.RecordSection(warnOfUnknownFirm)
 	reg.RecordSection(s.addToHistory)
 	reg.Consumer(jobs.Consumer{Name: "answers.owed", Kinds: kinds, Scope: a.Intake.SeatScope,
 		Rescan: s.rescan, Handle: s.track, InTrial: true})

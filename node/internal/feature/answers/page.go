@@ -14,6 +14,21 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/model/outward"
 )
 
+var handOver = domain.Text{ZH: "企业没有查询编号，这段话须当面送达", EN: "The firm has no receipt, so this must be handed over"}
+
+// warnOfUnknownFirm says on the orders of a hazard whose firm is not in the register that nothing is sent.
+func warnOfUnknownFirm(v *view.Viewer, f lookup.Found, out *api.Record) error {
+	if f.Def.ID != outward.KindHazard || f.Record.Has("unit"+domain.RefID) {
+		return nil
+	}
+	for i, action := range out.Actions {
+		if step, known := f.Def.Step(action.Step); known && outward.OccasionOf(f.Def, step, f.Record.State) == outward.Order {
+			out.Actions[i].Hint += v.Say("系统发不到企业，整改通知书须当面送达。", "Nothing is sent to the firm, so the notice must be handed over.")
+		}
+	}
+	return nil
+}
+
 // declare adds their texts to the actions of a matter's page.
 func (s *service) declare(v *view.Viewer, f lookup.Found, out *api.Record) error {
 	m, err := s.situationOf(f.Def, f.Record)
@@ -101,7 +116,7 @@ func (m *situation) answer(v *view.Viewer, occasion outward.Occasion, t template
 	case m.forLedgers():
 		a.Title = v.Say("导出的台账和其他系统会看到这段话", "Exported ledgers and other systems will have this")
 	case m.byHand:
-		a.Title = v.Say("企业没有查询编号，这段话须当面送达", "The firm has no receipt, so this must be handed over")
+		a.Title = handOver.In(v.Lang)
 	case m.firm:
 		a.Title = v.Say("企业会看到这段话", "The firm will read this")
 	case m.ticket && occasion == outward.End:
@@ -149,7 +164,7 @@ func (s *service) addToHistory(v *view.Viewer, f lookup.Found, out *api.Record) 
 			continue
 		}
 		if byHand && marks.AnswerOf(e).State == marks.AnswerSent {
-			title = domain.Text{ZH: "企业没有查询编号，须当面送达", EN: "The firm has no receipt, so this must be handed over"}
+			title = handOver
 		}
 		at := slices.IndexFunc(out.Timeline, func(t api.TimelineEntry) bool { return t.Op == domain.OpText(e.Op) })
 		if at < 0 {

@@ -44,10 +44,10 @@ func (s *service) situationOf(def *domain.Definition, r *domain.Record) (*situat
 	return m, err
 }
 
-// byHand reports whether a hazard's order has to be handed over, because no firm with a receipt can read it.
+// byHand reports whether a hazard names a firm of the register that has no receipt, so that its orders have to be handed over.
 func (s *service) byHand(def *domain.Definition, r *domain.Record) (bool, error) {
 	if def.ID != outward.KindHazard || !r.Has("unit"+domain.RefID) {
-		return def.ID == outward.KindHazard, nil
+		return false, nil
 	}
 	id, err := envelope.ParseRecordID(r.Text("unit" + domain.RefID))
 	if err != nil {

@@ -31,7 +31,7 @@ func (w *linkedTown) expectTold(r *domain.Record, link string, want bool) {
 	}
 }
 
-func (w *linkedTown) step(r *domain.Record, step string, in matter.Input) {
+func (w *linkedTown) atDesk(r *domain.Record, step string, in matter.Input) {
 	w.T.Helper()
 	w.pass(time.Second)
 	w.Take("duty", w.MustRecord(r.ID), step, in)
@@ -64,9 +64,9 @@ func TestAResultByLinkTellsNobody(t *testing.T) {
 		if slices.ContainsFunc(s.answers()[0].Changed, func(c api.FieldChange) bool { return c.Path == "informed" }) {
 			t.Error("the history says that the village told the citizen")
 		}
-		w.step(s.r, "verify", matter.Input{Answer: new("")})
+		w.atDesk(s.r, "verify", matter.Input{Answer: new("")})
 		w.expectTold(s.r, link, false)
-		w.step(s.r, step, in)
+		w.atDesk(s.r, step, in)
 		w.expectTold(s.r, link, true)
 	}
 }
@@ -75,7 +75,7 @@ func TestAReceiptThatNobodyAskedForCountsOnceItIsUsed(t *testing.T) {
 	t.Parallel()
 	w := newLinkedTown(t)
 	r, slip := w.call("路灯不亮")
-	w.step(r, "resolve", matter.Input{Fields: map[string]any{"result": "已修"}, Answer: new("已修好。")})
+	w.atDesk(r, "resolve", matter.Input{Fields: map[string]any{"result": "已修"}, Answer: new("已修好。")})
 	if w.pass(time.Second); w.count("replied") != 0 {
 		t.Error("the caller counts as told, and may never have taken down the receipt")
 	}
@@ -96,7 +96,7 @@ func TestARatingBeforeTheAnswerMayBeGivenAgain(t *testing.T) {
 	_, err := w.Step(t.Context(), w.Ledger.OwnCaller(), s.r.ID, "rate", "", matter.Input{Fields: map[string]any{"rating": "fair"}})
 	w.must(err)
 	w.expectTold(s.r, link, false)
-	w.step(s.r, "verify", matter.Input{Answer: new("已修好。")})
+	w.atDesk(s.r, "verify", matter.Input{Answer: new("已修好。")})
 	w.expectTold(s.r, link, true)
 }
 
@@ -105,14 +105,14 @@ func TestASeparatedCallKeepsNeitherAnswerNorRating(t *testing.T) {
 	w := newLinkedTown(t)
 	lead, _ := w.call("桥边垃圾没人清")
 	r, slip := w.call("下游也有垃圾")
-	w.step(r, "merge_into", matter.Input{Inputs: map[string]any{"record": lead.ID.String(), "reason": "same_matter"}})
-	w.step(lead, "resolve", matter.Input{Fields: map[string]any{"result": "已清"}, Answer: new("桥边已清运。")})
-	w.step(r, "send_answer", matter.Input{Answer: new("桥边的都运走了。")})
+	w.atDesk(r, "merge_into", matter.Input{Inputs: map[string]any{"record": lead.ID.String(), "reason": "same_matter"}})
+	w.atDesk(lead, "resolve", matter.Input{Fields: map[string]any{"result": "已清"}, Answer: new("桥边已清运。")})
+	w.atDesk(r, "send_answer", matter.Input{Answer: new("桥边的都运走了。")})
 	w.pass(time.Second)
 	w.send(slip.Link, w.open(slip.Link), "act", "rate", "rating", "dissatisfied")
 	w.await("the rating counts", func() bool { return w.count("rated") == 1 })
-	w.step(r, "unmerge_from", matter.Input{Note: "是另一处"})
-	w.step(r, "resolve", matter.Input{Fields: map[string]any{"result": "已清"}, Answer: new("下游已清运。")})
+	w.atDesk(r, "unmerge_from", matter.Input{Note: "是另一处"})
+	w.atDesk(r, "resolve", matter.Input{Fields: map[string]any{"result": "已清"}, Answer: new("下游已清运。")})
 	w.pass(time.Second)
 	page := w.open(slip.Link)
 	w.expect(page, "下游已清运", "桥边", "评价：")
@@ -125,9 +125,10 @@ func TestASeparatedCallKeepsNeitherAnswerNorRating(t *testing.T) {
 func TestAnOrderToAFirmWithoutAReceiptMustBeHandedOver(t *testing.T) {
 	t.Parallel()
 	w := newLinkedTown(t)
-	firm := w.MustCreate("duty", "site", "", map[string]any{"title": "某纺织厂", "type": w.FirstCode("place_type"), "village": fixture.Village})
+	firm := w.MustCreate("duty", "site", "", map[string]any{"title": "某纺织厂", "type": w.FirstCode("place_type"), "phone": "13905850301",
+		"village": fixture.Village})
 	r := w.MustCreate("station", "hazard", "found", map[string]any{"title": "通道堵塞", "type": w.FirstCode("hazard_type"), "grade": "general",
-		"unit" + domain.RefID: firm.ID.String()})
+		"unit" + domain.RefID: firm.ID.String(), "content": "堆满货物"})
 	actions := w.page("station", r).Actions
 	w.expect(actions[slices.IndexFunc(actions, func(a api.Action) bool { return a.Step == "order_own" })].Answer.Title, "须当面送达")
 	due := time.Now().AddDate(0, 0, 10).Format(time.DateOnly)
@@ -139,4 +140,9 @@ func TestAnOrderToAFirmWithoutAReceiptMustBeHandedOver(t *testing.T) {
 	w.expect(inHistory(), "须当面送达")
 	apptest.Call[api.PortalSlip](w.Box, "duty", "giveReceipt", "id="+firm.ID.String(), nil)
 	w.expect(inHistory(), "对外答复")
+
+	r = w.MustCreate("station", "hazard", "found", map[string]any{"title": "通道堵塞", "type": w.FirstCode("hazard_type"), "grade": "general",
+		"unit": "名录里没有的店", "content": "堆满货物"})
+	actions = w.page("station", r).Actions
+	w.expect(actions[slices.IndexFunc(actions, func(a api.Action) bool { return a.Step == "order_own" })].Hint, "须当面送达")
 }

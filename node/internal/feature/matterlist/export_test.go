@@ -94,7 +94,7 @@ func TestExportRefusesAListThatIsTooLong(t *testing.T) {
 	}
 	chosen := list(b, "duty", matterlist.ListQuery{}).IDs[:1]
 	_, cells := export(b, "duty", matterlist.ListExportInput{Title: "清单", IDs: chosen})
-	if strings.Count(cells, "路灯") != 3 { // The title also stands for the complaint, and it is the topic.
+	if strings.Count(cells, "路灯") != 2 { // The title is also the topic. Without a wording there is no complaint.
 		t.Errorf("one selected row gives %s", cells)
 	}
 }

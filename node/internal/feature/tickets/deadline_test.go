@@ -172,7 +172,8 @@ func TestAnAnswerCountsOnceItHasLeft(t *testing.T) {
 	if h.take("duty", r, "verify", matter.Input{Answer: &answer}); replied() != 0 {
 		t.Error("an answer counts while it lies in the outbox")
 	}
-	if h.handIn(); replied() != 1 {
+	h.handIn()
+	if h.Advance(time.Second); replied() != 1 {
 		t.Errorf("%d are answered", replied())
 	}
 }

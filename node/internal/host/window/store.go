@@ -449,9 +449,9 @@ const (
 type message struct {
 	tenant, number string
 	at             int64
-	form           []byte // hash of what tells one sending of a form from another
-	marks [][]byte // of the form and of each picture, see dropSentPictures
-	file           string // whole and on the disk
+	form           []byte   // hash of what tells one sending of a form from another
+	marks          [][]byte // of the form and of each picture, see dropSentPictures
+	file           string   // whole and on the disk
 	body           envelope.Hash
 	size           int64
 	key            seal.Key

@@ -38,6 +38,7 @@ type matter struct {
 	receipt      map[string]string             // what its citizen types into the portal
 	links        []chatLink                    // that the desk has pasted into a group
 	answers      []*marker                     // what that citizen has read from the office
+	separations  int                           // that the world had when its receipt was last read
 	judged       string                        // the facts under which rule 3 was last judged
 	papers       map[*person]map[string]string // the names of signed and issued papers, by reader and text
 	behindCut    map[*box]*domain.Record       // the record as it stood where somebody restricted it during a cut

@@ -472,6 +472,9 @@ func (w *world) judgeReceipts() {
 		if !slices.ContainsFunc(m.complaint(), isReferred) {
 			html = strings.ReplaceAll(html, referral, "")
 		}
+		if n := w.separations(); n != m.separations { // A separated call keeps no answer of the other matter, also none that was passed on.
+			m.separations, m.answers = n, filter(m.answers, func(k *marker) bool { return k.m == m && k.verb != "send_answer" })
+		}
 		for _, k := range m.answers {
 			if !slices.Contains(shown, k) && !m.erased() && !k.m.erased() && !k.replaced && !isReferred(k.m) {
 				w.fail("5 a receipt loses the "+k.path+" that it showed", "%s", k)
@@ -482,6 +485,14 @@ func (w *world) judgeReceipts() {
 			w.fail("6 a promise is kept without an answer", "on the receipt of %s", m.name)
 		}
 	}
+}
+
+// separations counts the merges that have ended.
+func (w *world) separations() (n int) {
+	for _, m := range w.matters {
+		n += len(filter(m.record().Steps, func(e domain.Entry) bool { return e.Effect == domain.UnmergeFrom }))
+	}
+	return n
 }
 
 // judgeOutbox is rule 6 for what the hotline fetches.
