@@ -359,3 +359,14 @@ func TestHandoverInAFlood(t *testing.T) {
 		t.Error("the list is cut in silence")
 	}
 }
+
+func TestPrintedHandoverHasEachNumberOnce(t *testing.T) {
+	t.Parallel()
+	b := apptest.New(t)
+	shift := b.StartShift("leader")
+	untitled := b.NewCase(map[string]any{"restricted": "domestic_violence"})
+	page := printed(b, "leader", signOver(b, "leader", shift))
+	if n := strings.Count(page, untitled.Number); n != 1 {
+		t.Errorf("%q stands %d times in %s", untitled.Number, n, page)
+	}
+}

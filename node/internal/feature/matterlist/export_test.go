@@ -131,3 +131,13 @@ func TestExportHasTheWordingOfAWithheldReport(t *testing.T) {
 		t.Errorf("the sheet has %s", cells)
 	}
 }
+
+func TestComplaintInTheLedgerIsTheWholeWording(t *testing.T) {
+	b := apptest.New(t)
+	r := b.MustCreate("duty", "event", "register", map[string]any{"title": "路灯不亮", "type": "01", "source": "phone", "content": "我家门口黑"})
+	b.Take("duty", r, "dispatch", matter.Input{Inputs: map[string]any{"to": fixture.Station}, Wording: "老桥路灯不亮\n东头三盏，已有三天"})
+	_, cells := export(b, "duty", matterlist.ListExportInput{Title: "清单"})
+	if strings.Count(cells, "东头三盏") != 1 || strings.Contains(cells, "我家门口") {
+		t.Errorf("the ledger has %s", cells)
+	}
+}

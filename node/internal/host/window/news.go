@@ -141,6 +141,7 @@ func (w *Window) addPictures(p *page, s *sent, form ticket, h *held, confidentia
 		return nil
 	}
 	h.Files += len(s.pictures)
-	_, err := w.send(p.Code, form, &wire.Message{Act: wire.ActMore, Number: h.Number, Lang: p.Lang, Confidential: confidential}, s.pictures, h)
+	more := &wire.Message{Act: wire.ActMore, Number: h.Number, Lang: p.Lang, Confidential: confidential}
+	_, err := w.send(p.Code, form, more, s.pictures, h)
 	return err
 }
