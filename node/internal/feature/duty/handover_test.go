@@ -364,9 +364,9 @@ func TestPrintedHandoverHasEachNumberOnce(t *testing.T) {
 	t.Parallel()
 	b := apptest.New(t)
 	shift := b.StartShift("leader")
-	untitled := b.NewCase(map[string]any{"restricted": "domestic_violence"})
+	r := b.MustCreate("duty", "event", "register", map[string]any{"title": "孩子没人管", "type": "01", "restricted": "minor"})
 	page := printed(b, "leader", signOver(b, "leader", shift))
-	if n := strings.Count(page, untitled.Number); n != 1 {
-		t.Errorf("%q stands %d times in %s", untitled.Number, n, page)
+	if n := strings.Count(page, r.Number); n != 1 {
+		t.Errorf("%q stands %d times in %s", r.Number, n, page)
 	}
 }
