@@ -94,7 +94,7 @@ func TestExportRefusesAListThatIsTooLong(t *testing.T) {
 	}
 	chosen := list(b, "duty", matterlist.ListQuery{}).IDs[:1]
 	_, cells := export(b, "duty", matterlist.ListExportInput{Title: "清单", IDs: chosen})
-	if strings.Count(cells, "路灯") != 3 { // The title also stands for the complaint, and it is the topic.
+	if strings.Count(cells, "路灯") != 2 { // The title is also the topic. Without a wording there is no complaint.
 		t.Errorf("one selected row gives %s", cells)
 	}
 }
@@ -129,5 +129,15 @@ func TestExportHasTheWordingOfAWithheldReport(t *testing.T) {
 	if _, cells := export(b, "duty", matterlist.ListExportInput{Title: "清单"}); strings.Contains(cells, "赵秀英") ||
 		!strings.Contains(cells, "棋牌室噪音") {
 		t.Errorf("the sheet has %s", cells)
+	}
+}
+
+func TestComplaintInTheLedgerIsTheWholeWording(t *testing.T) {
+	b := apptest.New(t)
+	r := b.MustCreate("duty", "event", "register", map[string]any{"title": "路灯不亮", "type": "01", "source": "phone", "content": "我家门口黑"})
+	b.Take("duty", r, "dispatch", matter.Input{Inputs: map[string]any{"to": fixture.Station}, Wording: "老桥路灯不亮\n东头三盏，已有三天"})
+	_, cells := export(b, "duty", matterlist.ListExportInput{Title: "清单"})
+	if strings.Count(cells, "东头三盏") != 1 || strings.Contains(cells, "我家门口") {
+		t.Errorf("the ledger has %s", cells)
 	}
 }
