@@ -23,7 +23,7 @@ import (
 )
 
 // format changes whenever analysis or mapping do, or an index may hold words that it must not: an older index is rebuilt.
-const format = "fengqiao-search-15"
+const format = "fengqiao-search-16"
 
 // Class is a class of sensitivity. Texts of different classes are indexed
 // apart, since an asker may read one and not the other.

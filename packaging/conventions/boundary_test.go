@@ -259,7 +259,7 @@ var inspecting = map[string]string{
 	"feature/figures/aims.go":        "takes only the name of an organisation",
 	"feature/mediation/conflicts.go": "compares the parties with the mediators, and tells the team of a match",
 	"feature/mediation/signed.go":    "compares a party's new name with the one that signed",
-	"feature/mediation/terms.go":     "compares the sums in the terms with the one that the team records as signed",
+	"feature/mediation/terms.go":     "compares the sums and names in the terms with those that the team records as signed",
 	"feature/open311/requests.go":    "gives a system its own ticket number",
 	"feature/outbox/item.go":         "gives a system its own ticket number",
 	"feature/personal/reasons.go":    "compares the reasons in the audit with the person whose records are erased",

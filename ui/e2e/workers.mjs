@@ -103,9 +103,9 @@ export default async function ({ url, context, signIn, test }) {
     const p = await signIn(await context({ viewport: { width: 1366, height: 768 } }), 'mediator', `/app/r/${id}`)
     await openMore(p, '回访')
     await choose(p, 'f-documents-follow_up-0-result', '已履行')
-    await p.getByText('还欠 3,000 元').waitFor()
+    await p.getByText('按付款记录还欠 3,000 元').waitFor()
     assert(!(await p.locator('#f-performed_on').count()), 'the agreement counts as performed')
-    await tick(p, '余款 3,000 元也已付清')
+    await choose(p, 'f-rest', '已经付清')
     await p.locator('#f-performed_on').waitFor()
 
     for (const step of ['breach', 'mediate_again']) await mediator('POST', `/records/${id}/steps/${step}`, { note: '只付了一期' })

@@ -61,6 +61,8 @@ type commandsFromMatters interface {
 	AdoptDefinition(ctx context.Context, caller policy.Caller, yaml []byte) (*domain.Definition, error)
 	// SubmitForm takes several steps on one record, all or none.
 	SubmitForm(ctx context.Context, caller policy.Caller, form matter.Form) (*domain.Record, error)
+	// PlanForm drafts a form for a hook that takes a step.
+	PlanForm(q matter.Request, form matter.Form) (matter.Plan, error)
 	// DraftInForce prepares a step of the kind's version in force, for a record that the same request restates first.
 	// The writer checks the caller's right.
 	DraftInForce(caller policy.Caller, r *domain.Record, stepID string, in matter.Input) (*matter.Draft, error)

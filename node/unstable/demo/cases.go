@@ -228,9 +228,10 @@ func (c *course) perform() {
 	case "breached":
 		c.add(move{after: 4 * day, step: "breach", in: noted(object{"remedies": c.Dispute.remedies()}, c.Note)})
 	default:
-		c.add(move{after: 3 * day, step: "perform", date: "performed_on"})
-		c.file("performance_proof", object{"kind": "收条", "amount": 100 * c.Dispute.Agreed, "performed_on": c.date(0),
-			"payer": c.named("乙"), "payee": c.named("甲")})
+		proof := object{"kind": "收条", "amount": 100 * c.Dispute.Agreed, "payer": c.named("乙"), "payee": c.named("甲")}
+		c.add(move{after: 3 * day, step: "file", date: "documents/performance_proof/0/performed_on",
+			in: with(documentFields("performance_proof", proof), object{"document": "performance_proof"})})
+		c.add(move{after: 5 * minute, step: "perform", date: "performed_on"})
 		if c.Stage != "performed" {
 			c.end("y30")
 		}
@@ -261,7 +262,7 @@ func (c *course) agreeOrally() {
 	c.file("oral_agreement_form", object{"facts": facts, "terms": c.named(c.Dispute.Terms) + "。", "reached_on": c.date(0)})
 	c.add(move{after: 10 * minute, step: "agree_oral", in: values(agreed)})
 	if c.Stage == "oral" {
-		c.add(move{after: 20 * minute, step: "perform", date: "performed_on"})
+		c.add(move{after: 20 * minute, step: "perform", in: with(object{}, object{"rest": "paid"}), date: "performed_on"})
 		c.end("y10")
 	}
 }

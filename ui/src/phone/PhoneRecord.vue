@@ -53,8 +53,8 @@ const { empty } = provideCorrections(kind, record, steps.open)
 const first = record.value?.actions.find((a) => a.step === props.step)
 if (first) void steps.open(first)
 
-const ownForm = computed(() => steps.form.value && stepSlots.find((slot) =>
-  slot.at === 'phoneDialog' && slot.when?.({ record: record.value!, action: steps.form.value!.action }))?.view)
+const opened = computed(() => steps.form.value && { record: record.value!, action: steps.form.value.action })
+const ownForm = computed(() => opened.value && stepSlots.find((slot) => slot.at === 'phoneDialog' && slot.when?.(opened.value!)))
 
 const revealing = ref('')
 const reveal = (path: string) => { revealing.value = path }
@@ -144,7 +144,9 @@ const send: Send = async (message, files, left) => {
     <OutboxList :record="id" />
     <MessageBox v-if="mayWrite" :record="record" :may-attach="mayAttach" :send="send" />
 
-    <component :is="ownForm" v-if="ownForm" :record="record" @done="steps.finish" @close="steps.close" />
+    <component
+      :is="ownForm.view" v-if="ownForm" :record="record" v-bind="ownForm.props?.(opened!)" @done="steps.finish" @close="steps.close"
+    />
     <PhoneStep
       v-else-if="steps.form.value" :record="record" :action="steps.form.value.action" :given="steps.form.value.given"
       :may-attach="mayAttach" @done="steps.finish" @close="steps.close"

@@ -1,4 +1,4 @@
-// Package agreements reads the agreements, payments and rounds of a mediation case from its history.
+// Package agreements reads the agreements, payments, waivers and rounds of a mediation case from its history.
 //
 // A case has one place for the text of an agreement, where each draft replaces the last. Which texts were signed follows from its
 // history. A correction is signed with the step "amend" and a mark, so it needs no rules level.

@@ -36,21 +36,24 @@ type Instalment struct {
 	amount    int64
 }
 
-// Balance sets the payments of a case against its last agreement.
+// Balance sets the payments and waivers of a case against its last agreement.
 type Balance struct {
-	Record   *domain.Record
-	Payments []Payment
-	Round    int
-	Plan     []Instalment // by due day
-	Total    int64        // 0 unless all that is owed has an amount
-	due      string       // the deadline in force
+	Record     *domain.Record
+	Payments   []Payment
+	Waivers    []Waiver
+	LastWaiver int64 // the highest number that one was given
+	Round      int
+	Plan       []Instalment // by due day; empty unless each has an amount
+	Total      int64        // the signed sum, or 0 if the agreement has none
+	due        string       // the deadline in force
 }
 
-// BalanceOf reads the payments of a case.
+// BalanceOf reads the payments and waivers of a case.
 func BalanceOf(def *domain.Definition, r *domain.Record) Balance {
 	b, steps, all := Balance{Record: r}, records.StandingSteps(r), Of(def, r)
 	b.ReadPlan(termsOf(r, all))
 	b.due = all.inForce(r).Text("perform_by")
+	b.readWaivers(all)
 	for i, e := range steps {
 		if at := slices.IndexFunc(all.Signed, func(a Agreement) bool { return a.Step == i }); at > 0 && !all.Signed[at].Corrects {
 			b.Round = i
@@ -96,7 +99,7 @@ func recordAt(r *domain.Record, step int) *domain.Record {
 	return then
 }
 
-// ReadPlan takes what is owed from the values of a case.
+// ReadPlan takes the sum and its instalments from the values of a case.
 func (b *Balance) ReadPlan(terms *domain.Record) {
 	b.Plan, b.Total = nil, 0
 	for _, path := range domain.Expand(terms, "instalments/*/") {
@@ -104,11 +107,10 @@ func (b *Balance) ReadPlan(terms *domain.Record) {
 		b.Total += terms.Int(path + "amount")
 	}
 	slices.SortStableFunc(b.Plan, func(x, y Instalment) int { return cmp.Compare(x.due, y.due) })
-	if len(b.Plan) == 0 {
-		b.Total = terms.Int("agreed_amount")
-	} else if slices.ContainsFunc(b.Plan, func(i Instalment) bool { return i.amount == 0 }) {
-		b.Total = 0
+	if slices.ContainsFunc(b.Plan, func(i Instalment) bool { return i.amount == 0 }) {
+		b.Plan, b.Total = nil, 0
 	}
+	b.Total = cmp.Or(terms.Int("agreed_amount"), b.Total)
 }
 
 // readInstalments adds the instalments that a step says were performed. Saying it again of one corrects what was said.
@@ -172,42 +174,59 @@ func (b *Balance) Paid() (sum int64) {
 	return sum
 }
 
-// reachedOn returns the day on which the payments added up to a sum, or "".
-func (b *Balance) reachedOn(sum int64) string {
+// Owed returns the signed sum less the payments and waivers. Nothing else says whether money is paid.
+func (b *Balance) Owed() int64 { return max(0, b.Total-b.Paid()-b.Waived()) }
+
+// Overpaid returns by how much the payments exceed the signed sum.
+func (b *Balance) Overpaid() int64 {
+	if b.Total == 0 {
+		return 0
+	}
+	return max(0, b.Paid()-b.Total)
+}
+
+// settledOn returns the day from which nothing was owed of the first part of the sum, or "". A waiver counts towards the last part.
+func (b *Balance) settledOn(part int64) (day string) {
 	for _, p := range b.Payments {
 		if p.Round != b.Round {
 			continue
 		}
-		if sum -= p.Amount; sum <= 0 {
-			return p.Day
+		if day, part = p.Day, part-p.Amount; part <= 0 {
+			return day
 		}
 	}
-	return ""
+	if b.Owed() > 0 {
+		return ""
+	}
+	for _, w := range b.Waivers {
+		day = max(day, w.Day)
+	}
+	return day
 }
 
 // Next returns what has to be paid next, and by when. Payments count towards the oldest instalment first.
 func (b *Balance) Next() (due string, amount int64) {
-	if len(b.Plan) == 0 {
-		return b.due, max(0, b.Total-b.Paid())
+	if b.Owed() == 0 {
+		return "", 0
 	}
-	amount = -b.Paid()
+	due, amount = b.due, -b.Paid()
 	for _, i := range b.Plan {
-		if amount += i.amount; amount > 0 {
-			return i.due, amount
+		if due, amount = i.due, amount+i.amount; amount > 0 {
+			return due, min(amount, b.Owed())
 		}
 	}
-	return "", 0
+	return due, b.Owed()
 }
 
-// Updates returns the values by which the case's instalments and its deadline differ from the payments.
+// Updates returns the values by which the case's instalments and its deadline differ from the payments and waivers.
 func (b *Balance) Updates() map[string]any {
 	out, sum := map[string]any{}, int64(0)
-	if b.Total == 0 || len(b.Plan) == 0 {
+	if len(b.Plan) == 0 {
 		return out
 	}
 	for _, i := range b.Plan {
-		if sum += i.amount; b.Record.Has(i.path+"due_on") && b.reachedOn(sum) != b.Record.Text(i.path+"paid_on") {
-			out[i.path+"paid_on"] = b.reachedOn(sum)
+		if sum += i.amount; b.Record.Has(i.path+"due_on") && b.settledOn(sum) != b.Record.Text(i.path+"paid_on") {
+			out[i.path+"paid_on"] = b.settledOn(sum)
 		}
 	}
 	due, _ := b.Next()

@@ -32,9 +32,8 @@ func Sum(def *domain.Definition, r *domain.Record) int64 {
 		return 0
 	}
 	var b Balance
-	terms := termsOf(r, Of(def, r))
-	b.ReadPlan(terms)
-	return cmp.Or(terms.Int("agreed_amount"), b.Total)
+	b.ReadPlan(termsOf(r, Of(def, r)))
+	return b.Total
 }
 
 // Rounds returns what a case adds to the reports, without its deadlines. It is empty for any other record, and until it is accepted.

@@ -21,6 +21,8 @@ type Draft struct {
 	Frames []*envelope.KeyFrame   // the keys that were made for them
 	Open   map[string]any         // values that only the box may set, such as files, cards and quotes
 	Trial  bool                   // It is a dry run, so a guard must keep nothing of it.
+	// Unlocks names the fields that a feature sets with this amendment, although LockedFields keeps the caller from correcting them.
+	Unlocks []string
 
 	Outside *Outside // is set on the creation of a matter that came from outside
 	Relay   Relay    // as in Input

@@ -3,6 +3,7 @@ package matter
 import (
 	"context"
 	"maps"
+	"slices"
 
 	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/node/domain"
@@ -14,6 +15,8 @@ import (
 type PlannedStep struct {
 	Step  string
 	Input Input
+	// Draft, if set, is written in place of Step. It suits a custom entry.
+	Draft *Draft
 }
 
 // Form is one request that takes several steps on one record.
@@ -32,11 +35,12 @@ func (b *Matters) SubmitForm(ctx context.Context, c policy.Caller, form Form) (*
 	return b.result(ctx, &write{
 		Request: Request{Caller: c, Record: form.Record, Step: form.Name, Seen: form.Seen, Input: form.Input},
 		mac:     b.requestMAC(form.Record.String(), form.Name, form.Seen, form.Input),
-		plan:    func(_ context.Context, q Request) (Plan, error) { return b.planForm(q, form) },
+		plan:    func(_ context.Context, q Request) (Plan, error) { return b.PlanForm(q, form) },
 	})
 }
 
-func (b *Matters) planForm(q Request, form Form) (plan Plan, err error) {
+// PlanForm lets a Taker write a form in place of a step.
+func (b *Matters) PlanForm(q Request, form Form) (plan Plan, err error) {
 	r, def, err := b.Lookup.VisibleOrRefused(b.Ledger.Policy.Load(), q.Caller.Subject, q.Record)
 	if err != nil {
 		return plan, err
@@ -50,6 +54,10 @@ func (b *Matters) planForm(q Request, form Form) (plan Plan, err error) {
 		return plan, err
 	}
 	for _, planned := range steps {
+		if planned.Draft != nil {
+			plan.Drafts = append(plan.Drafts, planned.Draft)
+			continue
+		}
 		step, ok := def.Step(planned.Step)
 		if !ok {
 			return plan, errs.ErrNotFound
@@ -60,6 +68,8 @@ func (b *Matters) planForm(q Request, form Form) (plan Plan, err error) {
 	if len(plan.Drafts) == 0 {
 		return plan, errs.ErrNotFound
 	}
-	plan.Drafts[0].seen = &r.LastA // The plan holds for this version only.
+	if first := slices.IndexFunc(plan.Drafts, func(d *Draft) bool { return d.Step.Effect != domain.CustomEntry }); first >= 0 {
+		plan.Drafts[first].seen = &r.LastA // The plan holds for this version only.
+	}
 	return plan, nil
 }

@@ -119,7 +119,7 @@ func guardMeasured(p *policy.Policy, d *Draft, r *domain.Record) error {
 			"A unit can only raise the urgency. Ask for more time, or write to the desk if it is wrong.")
 	}
 	for _, key := range LockedFields(p, d.Caller, d.Def, r) {
-		if field, _ := d.Def.FieldAt(key); corrects && d.changes(r, key) {
+		if field, _ := d.Def.FieldAt(key); corrects && d.changes(r, key) && !slices.Contains(d.Unlocks, key) {
 			wrong.Add(key, code, "“"+field.Title.ZH+"”关系到时限或考核，承办单位不能自己改，请留言请主管部门更正",
 				field.Title.EN+" sets a deadline or counts in the assessment. Ask the supervising office to correct it.")
 		}

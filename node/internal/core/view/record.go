@@ -11,6 +11,7 @@ import (
 	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/node/api"
 	"github.com/fengqiao/fengqiao/node/domain"
+	"github.com/fengqiao/fengqiao/node/internal/core/agreements"
 	"github.com/fengqiao/fengqiao/node/internal/core/files"
 	"github.com/fengqiao/fengqiao/node/internal/core/ledger"
 	"github.com/fengqiao/fengqiao/node/internal/core/lookup"
@@ -91,7 +92,7 @@ func (v *Viewer) Row(f lookup.Found) (api.RecordRow, error) {
 	if calls, _ := records.Calls(r); calls > 1 && !row.Closed {
 		row.Calls = calls
 	}
-	if s, ok := def.State(r.State); ok {
+	if s, ok := def.State(agreements.StateOf(def, r)); ok {
 		row.StateTitle, row.Tone = s.Title.In(v.Lang), s.Tone
 	}
 	if def.Search.Type != "" {

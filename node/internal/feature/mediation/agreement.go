@@ -13,8 +13,9 @@ import (
 )
 
 const (
-	pathTerms = "documents/agreement/0/terms"
-	pathFacts = "documents/agreement/0/facts"
+	pathTerms  = "documents/agreement/0/terms"
+	pathManner = "documents/agreement/0/manner"
+	pathFacts  = "documents/agreement/0/facts"
 )
 
 // blank is a place in a model clause that is still to be filled in.
@@ -40,12 +41,13 @@ func (p *plan) agreementOn(on string) {
 	p.require("performance_kind")
 	p.checkShares()
 	p.checkTerms(on)
+	total := p.checkSum()
 	facts := cmp.Or(p.text(pathFacts), p.text("facts"))
 	if open := blank.FindString(p.text(pathTerms)); open != "" {
 		p.wrong.Add(pathTerms, "blank", "协议内容里的"+open+"还没有填写", "The blank "+open+" in the terms is not filled in.")
 	}
 	if !p.confirmed("oral") {
-		manner := p.manner()
+		manner := p.manner() + total
 		step := p.stepOr("draft_agreement")
 		if !p.fits(step) && all.Last().Typed { // It is the draft of a correction.
 			step = "file"

@@ -12,9 +12,8 @@ import (
 
 // closing records what is left after the outcome: performance, return visit, closing and archiving, as far as the form goes.
 func (p *plan) closing() {
-	if p.left["performed_on"] != nil {
-		p.payRest()
-		p.take("perform", nil)
+	if p.left[fieldPerformed] != nil {
+		p.perform()
 	}
 	p.visit()
 	archives := p.confirmed("archive")
@@ -41,7 +40,12 @@ func (p *plan) visit() {
 	if !slices.ContainsFunc(matter.SortedKeys(p.left), func(path string) bool { return strings.HasPrefix(path, at) }) {
 		return
 	}
-	performed := p.given["performed_on"] != nil
+	performed := p.given[fieldPerformed] != nil
+	if !performed && !p.record.Has(fieldPerformed) && p.text(at+"result") == "performed" {
+		if b := agreements.BalanceOf(p.def, p.record); b.Owed() > 0 {
+			askRest(&b, &p.wrong)
+		}
+	}
 	if performed && p.text(at+"result") != "performed" {
 		p.wrong.Add(at+"result", "contradicts", "填了履行完毕日期，履行情况应为已履行", "A date of performance is given, so it must be performed.")
 	}

@@ -13,6 +13,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/core/catalog"
 	"github.com/fengqiao/fengqiao/node/internal/core/lookup"
 	"github.com/fengqiao/fengqiao/node/internal/core/matter"
+	"github.com/fengqiao/fengqiao/node/internal/core/policy"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
 	"github.com/fengqiao/fengqiao/node/internal/core/route"
 	"github.com/fengqiao/fengqiao/node/internal/core/view"
@@ -24,7 +25,11 @@ var kinds embed.FS
 
 func init() { catalog.Bring(kinds) }
 
-type service struct{ app *app.App }
+type service struct {
+	app           *app.App
+	waivers       app.EntryType[waiverEntry]
+	voidedWaivers app.EntryType[waiverVoid]
+}
 
 // New registers the feature.
 func New(a *app.App, reg *app.Registry) {
@@ -33,22 +38,26 @@ func New(a *app.App, reg *app.Registry) {
 		s.form("acceptance", "acceptMediation", (*plan).acceptance,
 			"Accept a case and file its application. With the input meet_at, also arrange the meeting"),
 		s.form("session", "recordMediationSession", (*plan).session,
-			"Record a meeting with its papers and any agreement. Inputs: rights_told, identity_checked, oral, meet_at"),
+			"Record a meeting with its papers and any agreement. Inputs: rights_told, identity_checked, oral, meet_at, agreed_sum"),
 		s.form("agreement", "draftMediationAgreement", (*plan).agreement,
-			"File the agreement for signing. With the input oral, record an oral agreement"),
+			"File the agreement for signing. With the input oral, record an oral agreement. "+
+				"Where the terms name other sums, the input agreed_sum says which is to be paid"),
 		s.form("correction", "decideMediationCorrection", (*plan).correction,
 			"With the input signed, record that the corrected agreement was signed. With the input drop, drop its draft"),
 		s.form("payment", "recordMediationPayment", (*plan).payment,
 			"Record a payment as the next proof of performance. The inputs payer and payee are items of the parties"),
+		s.form("waiver", "recordMediationWaiver", (*plan).waiver,
+			"Record that the input amount was waived, or void the waiver whose number is the input void. The note explains it"),
 		s.form("closing", "closeMediation", (*plan).closing,
-			"Record a return visit and the performance. With the input close or archive, also close or archive the case"),
+			"Record a return visit and the performance. With the input close or archive, also close or archive the case. "+
+				"While money is owed, the input rest says whether it was paid or waived"),
 		s.form(formEnding, "endMediation", (*plan).ending,
 			"End a case without an agreement and issue its notice. Inputs: step, reason, rights_told, identity_checked, archive"),
 		route.New(route.Route{Right: route.Matters, Method: route.Get, Path: "/mediations/:id/clauses", ID: "listModelClauses",
 			Summary: "The model clauses that fit a case"}, route.About(s.clauses)),
 	)
 	reg.Kind(records.KindMediation, view.KindRules{Next: nextSteps, MarkTable: "agreement_mark"})
-	reg.StepHook(app.StepHook{Compute: s.checkSignedSum})
+	reg.StepHook(app.StepHook{Compute: s.checkSignedTerms})
 	reg.RecordSection(s.showConflicts)
 	reg.RecordSection(showCase)
 	reg.RecordSection(showSkippedAcceptance)
@@ -56,6 +65,10 @@ func New(a *app.App, reg *app.Registry) {
 	reg.RecordSection(showInForce)
 	reg.RecordSection(s.showSettlement)
 	reg.StepHook(app.StepHook{Compute: s.numberAndSigners, Companions: s.followDocument, Validate: guardSigned})
+	reg.StepHook(app.StepHook{Take: s.takePerformance, Companions: s.reopen, Validate: guardPerformance})
+	reg.StepHook(app.StepHook{Validate: guardWaiver})
+	s.declareWaivers(reg)
+	s.registerShortfalls(reg)
 	s.registerCheck(reg)
 	reg.RecordSection(showEnding)
 	reg.StepHook(app.StepHook{Validate: guardAuthority})
@@ -71,19 +84,7 @@ func (s *service) form(name, id string, fill func(*plan), summary string) route.
 			Name: id, Record: record, Seen: in.Seen,
 			Input: matter.Input{Fields: route.Fields(in.Fields), Inputs: route.Fields(in.Inputs), Note: in.Note, Answer: in.Answer,
 				KeepDispatch: in.KeepDispatch},
-			Plan: func(def *domain.Definition, r *domain.Record, in matter.Input) ([]matter.PlannedStep, error) {
-				v := s.app.Views.For(c.Caller)
-				if def.ID != records.KindMediation {
-					return nil, errs.ErrNotFound
-				}
-				if name != formEnding && v.See(def, r).Sight < domain.SightTeam { // They read names in full.
-					return nil, errs.ErrForbidden
-				}
-				p := newPlan(s.app, v, def, r, in)
-				fill(p)
-				p.tell(in.Answer)
-				return p.finish()
-			},
+			Plan: s.planner(c.Caller, name, fill),
 		})
 		if err != nil {
 			return api.Record{}, err
@@ -92,6 +93,24 @@ func (s *service) form(name, id string, fill func(*plan), summary string) route.
 	}
 	return route.New(route.Route{Right: route.Matters, Method: route.Post, Path: "/mediations/:id/" + name, ID: id,
 		Repeat: route.Operation, Summary: summary}, route.About(take))
+}
+
+type planner = func(*domain.Definition, *domain.Record, matter.Input) ([]matter.PlannedStep, error)
+
+func (s *service) planner(c policy.Caller, name string, fill func(*plan)) planner {
+	return func(def *domain.Definition, r *domain.Record, in matter.Input) ([]matter.PlannedStep, error) {
+		v := s.app.Views.For(c)
+		if def.ID != records.KindMediation {
+			return nil, errs.ErrNotFound
+		}
+		if name != formEnding && v.See(def, r).Sight < domain.SightTeam { // They read names in full.
+			return nil, errs.ErrForbidden
+		}
+		p := newPlan(s, v, def, r, in)
+		fill(p)
+		p.tell(in.Answer)
+		return p.finish()
+	}
 }
 
 // guardConfirmation refuses an application to the court with a tick that says no. The rules only demand that it is answered.

@@ -111,7 +111,7 @@ func TestAnOralSumCanBeCorrectedInTheArchive(t *testing.T) {
 		d := register(loan.Box).accept()
 		said := values{terms: "赔偿500元。", "performance_kind": "immediate", "agreed_amount": 50000}
 		d.send("recordMediationSession", with(d.meeting("0", "agreed"), said), values{"oral": true})
-		d.send("closeMediation", visit, values{"archive": true}).counts(march, columns{"amount": 30500})
+		d.send("closeMediation", visit, values{"archive": true, "rest": "paid"}).counts(march, columns{"amount": 30500})
 		d.Hire("justice", domain.RoleJusticeOfficer, fixture.Fengqiao)
 		d.Take("justice", d.MustRecord(d.id), matter.StepCorrect, typo(values{"agreed_amount": 60000}))
 		d.counts(march, columns{"amount": 30600})

@@ -30,6 +30,9 @@ func nextSteps(def *domain.Definition, r *domain.Record) []string {
 		}
 		return []string{"perform"}
 	case "performed":
+		if agreements.Reopened(r) {
+			return nil // The page offers what the kind has no step for.
+		}
 		if r.ClockRunning("follow_up") {
 			return []string{"follow_up"}
 		}

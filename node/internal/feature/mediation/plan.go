@@ -3,13 +3,13 @@ package mediation
 import (
 	"errors"
 	"maps"
+	"math"
 	"slices"
 	"strconv"
 	"strings"
 	"time"
 
 	"github.com/fengqiao/fengqiao/node/domain"
-	"github.com/fengqiao/fengqiao/node/internal/app"
 	"github.com/fengqiao/fengqiao/node/internal/core/agreements"
 	"github.com/fengqiao/fengqiao/node/internal/core/matter"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
@@ -22,7 +22,7 @@ type values = map[string]any
 
 // plan hands the values of one form to the steps that take them. A value that no step takes is refused, never dropped.
 type plan struct {
-	app    *app.App
+	*service
 	view   *view.Viewer
 	def    *domain.Definition
 	record *domain.Record
@@ -35,8 +35,8 @@ type plan struct {
 	failed error
 }
 
-func newPlan(a *app.App, v *view.Viewer, def *domain.Definition, r *domain.Record, in matter.Input) *plan {
-	p := &plan{app: a, view: v, def: def, record: r, given: in.Fields, left: values{}, inputs: maps.Clone(in.Inputs), note: in.Note}
+func newPlan(s *service, v *view.Viewer, def *domain.Definition, r *domain.Record, in matter.Input) *plan {
+	p := &plan{service: s, view: v, def: def, record: r, given: in.Fields, left: values{}, inputs: maps.Clone(in.Inputs), note: in.Note}
 	maps.Copy(p.left, in.Fields)
 	return p
 }
@@ -80,13 +80,17 @@ func (p *plan) value(path string) any {
 
 func (p *plan) text(path string) string { return strings.TrimSpace(records.Text(p.value(path))) }
 
-// number is 0 for what is no whole number. The step that takes such a value refuses it.
-func (p *plan) number(path string) int64 {
-	switch n := p.value(path).(type) {
+func (p *plan) number(path string) int64 { return whole(p.value(path)) }
+
+// whole is 0 for what is no whole number. The step that takes such a value refuses it.
+func whole(value any) int64 {
+	switch n := value.(type) {
 	case int64:
 		return n
 	case float64:
-		return int64(n)
+		if n == math.Trunc(n) {
+			return int64(n)
+		}
 	}
 	return 0
 }

@@ -32,20 +32,24 @@ func (s *service) showSettlement(v *view.Viewer, f lookup.Found, out *api.Record
 			return err
 		}
 	}
-	if b.Total > 0 {
-		shown.Total, shown.Paid = b.Total, b.Paid()
-		if r.Has("performed_on") {
-			shown.Paid = max(shown.Paid, shown.Total)
-		}
-		if shown.Owed = max(0, shown.Total-shown.Paid); shown.Owed > 0 {
-			shown.NextDue, shown.NextAmount = b.Next()
-		}
+	if shown.Performed = r.Has(fieldPerformed); b.Total > 0 {
+		shown.Total, shown.Paid, shown.Waived, shown.Owed, shown.Overpaid = b.Total, b.Paid(), b.Waived(), b.Owed(), b.Overpaid()
 	}
+	if !shown.Performed {
+		shown.NextDue, shown.NextAmount = b.Next()
+	}
+	if stands && all.Drafted {
+		shown.DraftWarning = draftWarning(v, b)
+	}
+	if shown.Waivers, err = s.showWaivers(v, &b); err != nil {
+		return err
+	}
+	offerMoney(v, f.Def, &b, out)
 	for i := range out.Actions {
 		switch a := &out.Actions[i]; {
 		case a.Step == "void" && keepsSigned(r, all), a.Step == "file" && stands && !shown.Correctable:
 			withoutAgreement(v, a)
-		case a.Step == "pay" && len(b.Plan) == 0 && shown.Owed == 0:
+		case a.Step == "pay" && len(agreements.InForce(f.Def, r).Items("instalments")) == 0 && shown.Owed == 0:
 			a.Allowed, a.Why = false, v.Say("没有待付的款项", "Nothing remains to be paid.")
 		}
 	}
@@ -60,6 +64,22 @@ func (s *service) showSettlement(v *view.Viewer, f lookup.Found, out *api.Record
 		shown.Payments = append(shown.Payments, paid)
 	}
 	return nil
+}
+
+// draftWarning says if a correction is below what was paid, or would reopen a performed case.
+func draftWarning(v *view.Viewer, b agreements.Balance) string {
+	owedNow := b.Owed()
+	b.ReadPlan(b.Record)
+	paid, over, owed := yuan(b.Paid()), yuan(b.Overpaid()), yuan(b.Owed())
+	switch {
+	case b.Overpaid() > 0:
+		return v.Say("已经付了 "+paid+" 元，比更正稿的金额多 "+over+" 元。请核对金额。",
+			paid+" yuan were paid, which is "+over+" more than the correction names. Check its sum.")
+	case b.Owed() > owedNow && b.Record.Has(fieldPerformed):
+		return v.Say("按更正稿和付款记录还欠 "+owed+" 元，签字后案件回到履行中。",
+			"By the correction and the recorded payments "+owed+" yuan are owed. Once it is signed, the case is being performed again.")
+	}
+	return ""
 }
 
 func listAgreements(v *view.Viewer, f lookup.Found, all agreements.Agreements, s *api.Settlement) {

@@ -201,9 +201,10 @@ func (p *filler) sides(parties []string) (out [][]string) {
 }
 
 // shares states the agreed sum, and lists the parties' sums that no roster has shown.
-// Terms that name another sum were signed before papers stated it, so their copy does not gain it.
+// Before version 9 of the kind no paper stated it, so a copy does not gain it beside terms that name only other sums.
 func (p *filler) shares(all []string) (out []printing.Block) {
-	if total := p.f.Record.Int("agreed_amount"); total > 0 && !p.blank && letters.OtherSums(p.value("doc.terms"), total) == nil {
+	total := p.f.Record.Int("agreed_amount")
+	if total > 0 && !p.blank && (p.f.Def.Version >= 9 || p.statesTotal(total)) {
 		out = append(out, sentence("协议金额："+p.at("agreed_amount")))
 	}
 	for _, side := range p.sides(slices.DeleteFunc(all, func(party string) bool {
@@ -213,6 +214,14 @@ func (p *filler) shares(all []string) (out []printing.Block) {
 		out = append(out, p.partyTable(side, "name"))
 	}
 	return out
+}
+
+func (p *filler) statesTotal(total int64) bool {
+	text := p.value("doc.terms")
+	if _, written := p.f.Def.FieldAt(p.document + "manner"); written {
+		text += "\n" + p.value("doc.manner")
+	}
+	return letters.StatesTotal(text, total)
 }
 
 // identities gives each member of a group one line of small print, so that twenty addresses fit a sheet.

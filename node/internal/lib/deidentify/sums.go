@@ -82,20 +82,13 @@ func repeats(text []rune, first, second found) bool {
 		opensRepeat.MatchString(string(text[first.to:second.from]))
 }
 
-// Sum is a sum of money in a text.
-type Sum struct {
-	Fen    int64  // without 角 and 分 that are written as words
-	Before string // the folded text since the sum before it
-}
-
-// Sums reads the sums of money that a text names, in figures or in Chinese numerals.
-func Sums(text string) (out []Sum) {
-	runes, from := folded(text), 0
+// Sums reads the sums of money that a text names, in figures or in Chinese numerals. They are in fen, without 角 and 分 in words.
+func Sums(text string) (fen []int64) {
+	runes := folded(text)
 	for _, f := range sums(runes) {
-		number := numberLike.FindStringSubmatch(string(runes[f.from:f.to]))[2]
-		out, from = append(out, Sum{Fen: fenOf(number), Before: string(runes[from:f.from])}), f.to
+		fen = append(fen, fenOf(numberLike.FindStringSubmatch(string(runes[f.from:f.to]))[2]))
 	}
-	return out
+	return fen
 }
 
 // sums finds the sums of money in a folded text. One that names no currency is given none.

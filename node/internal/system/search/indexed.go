@@ -2,6 +2,7 @@ package search
 
 import (
 	"context"
+	"maps"
 	"slices"
 	"strconv"
 	"strings"
@@ -230,13 +231,15 @@ func (v *viewer) read(def *domain.Definition, r *domain.Record, sight domain.Sig
 	return out, slices.Compact(slices.Sorted(slices.Values(append(withEnds(numbers), receipts...)))), err
 }
 
-// sumsAndDates returns a record's open fields of money and dates, so that they find it even if no text repeats them.
+// sumsAndDates returns a record's sums, also those in groups and documents, and its dates. They find it even if no text repeats them.
 func (v *viewer) sumsAndDates(def *domain.Definition, r *domain.Record) (out []view.Passage) {
-	for _, field := range def.Fields {
-		if field.Type == domain.TypeMoney && r.Int(field.Key) > 0 {
-			yuan := strconv.FormatFloat(float64(r.Int(field.Key))/100, 'f', -1, 64)
+	for _, path := range slices.Sorted(maps.Keys(r.Open)) {
+		if field, known := def.FieldAt(path); known && field.Type == domain.TypeMoney && r.Int(path) > 0 {
+			yuan := strconv.FormatFloat(float64(r.Int(path))/100, 'f', -1, 64)
 			out = append(out, view.Passage{Class: domain.SightText, Title: field.Title.In(v.Lang), Text: yuan + "元"})
 		}
+	}
+	for _, field := range def.Fields {
 		if field.Type == domain.TypeDate && r.Text(field.Key) != "" {
 			out = append(out, view.Passage{Class: domain.SightText, Title: field.Title.In(v.Lang), Text: r.Text(field.Key)})
 		}

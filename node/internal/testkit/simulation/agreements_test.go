@@ -51,7 +51,7 @@ func (f *form) payPart() bool {
 
 // putsRight reports whether a move says that something on record was a mistake, or that the case belongs elsewhere.
 func (f *form) putsRight() bool {
-	return oneOf(f.verb, "correct", "undo", "decide", "sign_correction", "void", "cancel", "send_back") ||
+	return oneOf(f.verb, "correct", "undo", "decide", "sign_correction", "void", "void_waiver", "cancel", "send_back") ||
 		oneOf(f.m.step(f.verb).Effect, domain.Amend, domain.MergeInto, domain.MergeFrom, domain.UnmergeFrom, domain.UnmergeChild,
 			domain.TakeOver, domain.Recall)
 }

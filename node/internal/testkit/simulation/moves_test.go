@@ -83,6 +83,9 @@ var buttons = []button{
 	{"sign_correction", maySignCorrection, (*form).decideCorrection},
 	{"drop_correction", mayDropCorrection, (*form).decideCorrection},
 	{"pay_part", mayPayPart, (*form).payPart},
+	{"waive_part", mayWaive, (*form).waivePart},
+	{"void_waiver", mayVoidWaiver, (*form).voidWaiver},
+	{"correct_sum", mayCorrectSum, (*form).correctSum},
 	{"correct_digest", func(_ *person, pg *page) bool { return pg.HeldDigest != nil }, (*form).decideDigest},
 	{"withhold_digest", mayWithhold, (*form).decideDigest},
 	{"release_digest", mayRelease, (*form).decideDigest},
@@ -204,7 +207,7 @@ func (f *form) take(a action) bool {
 	body := object{"seen": f.page.Version, "fields": f.fields, "inputs": f.inputs}
 	if a.Effect == string(domain.Erase) {
 		body["note"] = "本人要求" // The auditor reads it, and it outlasts the erasure.
-	} else if a.Note == "required" || a.Note != "" && f.rarely("note") != "" {
+	} else if a.Note == "required" || f.inputs["rest"] == "waived" || a.Note != "" && f.rarely("note") != "" {
 		body["note"] = f.text("note")
 	}
 	if w := f.page.Wording; w != nil && slices.Contains(w.Steps, a.Step) && (a.Step == "reword" || f.rarely("unworded") == "") {

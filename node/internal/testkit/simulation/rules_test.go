@@ -47,6 +47,7 @@ func (w *world) judgeMove(f *form) {
 		w.lateEmergencyRings(m)
 		w.cardsAreDue(m)
 		w.caseWasAccepted(m)
+		w.sumsAgree(m)
 	}
 	if f.m != nil && slices.ContainsFunc(f.markers, isAddressed) &&
 		slices.ContainsFunc(f.m.complaint(), func(m *matter) bool { return m.receipt != nil }) {

@@ -1,6 +1,6 @@
 <script setup lang="ts">
-// The terms of an agreement, put together from model clauses. The sum and the deadline are typed once and flow into the text.
-import { computed, nextTick, reactive, watch } from 'vue'
+// The terms of an agreement, put together from model clauses. Sum, deadline and names are typed once and flow into the text.
+import { computed, nextTick, reactive, ref, watch } from 'vue'
 import FieldInput from '../../forms/FieldInput.vue'
 import ChoiceSelect from '../../kit/ChoiceSelect.vue'
 import FormField from '../../kit/FormField.vue'
@@ -11,7 +11,7 @@ import ClausePicker from './ClausePicker.vue'
 import CodeButtons from './CodeButtons.vue'
 import { ownField, type CaseForm } from './form'
 import { useParties, withParties } from './parties'
-import { addClause, firstBlank, inFiguresAndCapitals, reword, wordingOf } from './terms'
+import { addClause, firstBlank, inFiguresAndCapitals, rename, reword, usableNames, wordingOf } from './terms'
 import { t } from './words'
 
 const props = defineProps<{ form: CaseForm }>()
@@ -36,7 +36,27 @@ const instalments = computed(() => {
   return { ...given, standing: {}, field: { ...given.field, fields: given.field.fields!.filter((f) => f.key !== 'paid_on') } }
 })
 
-const { all, side, total, named } = useParties(props.form)
+const { all, of, side, total, named } = useParties(props.form)
+const typedNames = computed(() => Array.from({ length: Math.max(-1, ...all.value) + 1 }, (_, n) => String(of(n, 'name') ?? '').trim()))
+let names = typedNames.value
+watch(typedNames, (typed) => {
+  const now = usableNames(names, typed)
+  const text = rename(terms.value, names, now)
+  names = now
+  if (text !== terms.value) step.set(termsPath, text)
+})
+
+// The box asks which sum is the agreed one if the terms name others. An answer holds only for the terms that it was given for.
+const question = ref('')
+watch(() => step.errors.value.agreed_sum, (asked) => { question.value = asked ?? question.value })
+watch(terms, () => {
+  question.value = ''
+  if (step.inputs.value.agreed_sum) step.setInput('agreed_sum', undefined)
+})
+const unanswered = computed(() => (step.errors.value.agreed_sum ? { agreed_sum: t('answerIt') } : {}) as Record<string, string>)
+const paid = record.settlement?.correctable ? record.settlement.paid ?? 0 : 0
+const overpaid = computed(() => (typeof amount.value === 'number' ? paid - amount.value : 0))
+
 // The agreed amount follows the parties' own sums, until the mediator types another.
 const shares = computed(() => total(side('applicant')) || total(side('respondent')))
 watch(shares, (sum, before) => {
@@ -71,6 +91,7 @@ async function add(clause: string) {
     />
     <FieldInput v-if="manner === 'instalments'" v-bind="instalments" />
   </div>
+  <p v-if="overpaid > 0" class="note" role="status">▲ {{ t('belowPaid', { paid: yuan(paid), sum: yuan(overpaid) }) }}</p>
   <div class="fields">
     <FormField v-for="(_, part) in usual" :key="part" class="double" :label="t(part)" :control="`f-${part}`">
       <ChoiceSelect
@@ -82,6 +103,10 @@ async function add(clause: string) {
   <ClausePicker :record="record" @pick="add" />
   <div class="fields">
     <FieldInput v-bind="field(termsPath, true, { lines: 5 })" :aside="typeof amount === 'number' ? inFiguresAndCapitals(amount) : ''" />
+  </div>
+  <div v-if="question" class="fields">
+    <p class="whole note" role="alert">{{ question }}</p>
+    <FieldInput v-bind="input(ownField('agreed_sum', 'money', t('agreedSum')), true)" :errors="unanswered" />
   </div>
   <details v-if="!isOral(form)" class="rest">
     <summary>{{ t('agreementRest') }}</summary>

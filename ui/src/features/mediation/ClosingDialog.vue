@@ -5,10 +5,11 @@ import FieldInput from '../../forms/FieldInput.vue'
 import { date } from '../../shared/format'
 import { now } from '../../shared/live'
 import type { Action, RecordView } from '../../shared/types'
-import { likelyPerformedOn, nextItem, offers, yuan } from './case'
+import { likelyPerformedOn, nextItem, offers } from './case'
 import CaseDialog from './CaseDialog.vue'
 import CodeButtons from './CodeButtons.vue'
 import { only, useCaseForm } from './form'
+import RestQuestion from './RestQuestion.vue'
 import { t } from './words'
 
 const props = defineProps<{ record: RecordView; action: Action }>()
@@ -23,8 +24,8 @@ const countsPages = version < 7 && lacking.some((m) => m.path === 'documents/bac
 const missing = lacking.filter((m) => !['documents/back_cover', 'retention'].includes(m.path ?? ''))
 const mayPerform = offers(props.record, 'perform')
 const whole = ref(true)
-const rest = settlement?.paid ? settlement.owed : 0
-const restPaid = ref(false)
+const rest = settlement?.owed ?? 0
+const performed = state === 'performed' && !!fields.performed_on
 
 const form = useCaseForm(props.record, props.action, {
   route: 'closing',
@@ -32,19 +33,21 @@ const form = useCaseForm(props.record, props.action, {
   values: {
     retention: fields.retention?.v,
     ...(visits && { [`${at}visited_on`]: date(now()), performed_on: likelyPerformedOn(props.record) }),
-    ...(visits && state === 'performed' && { [`${at}result`]: 'performed' }),
+    ...(visits && performed && { [`${at}result`]: 'performed' }),
   },
   shape(body) {
     const archive = whole.value && archives.value
     const close = archive || props.action.step === 'close'
     const applies = (path: string) => (path === 'performed_on' ? performs.value : path === pages ? archive : path.startsWith(at) || close)
-    return { ...body, fields: only(body.fields, applies), inputs: { archive, close } }
+    const answer = performs.value ? body.inputs.rest : undefined
+    const note = answer === 'waived' ? body.note : ''
+    return { ...body, fields: only(body.fields, applies), inputs: { archive, close, rest: answer }, note }
   },
 })
 const { field, value } = form
 const kept = computed<boolean>(() => visits && value(`${at}result`) === 'performed')
-const performs = computed<boolean>(() => kept.value && mayPerform && (!rest || restPaid.value))
-const ends = computed<boolean>(() => !visits || state === 'closed' || performs.value || (kept.value && state === 'performed'))
+const performs = computed<boolean>(() => kept.value && mayPerform && (!rest || !!form.step.inputs.value.rest))
+const ends = computed<boolean>(() => !visits || state === 'closed' || performs.value || (kept.value && performed))
 const archives = computed<boolean>(() => ends.value && (!missing.length || (!visits && state === 'closed')))
 const buttons = computed(() => {
   if (!archives.value) return { submit: props.action.title }
@@ -63,10 +66,7 @@ const buttons = computed(() => {
       <FieldInput v-bind="field(`${at}visited_on`, true)" />
       <FieldInput v-bind="field(`${at}rating`)" />
       <FieldInput class="first" v-bind="field(`${at}content`, true, { lines: 3 })" />
-      <div v-if="kept && mayPerform && rest" class="whole note">
-        <p>{{ t('restOpen', { sum: yuan(rest) }) }}</p>
-        <label class="check"><input v-model="restPaid" type="checkbox">{{ t('restPaid', { sum: yuan(rest) }) }}</label>
-      </div>
+      <RestQuestion v-if="kept && mayPerform && rest" :form="form" :owed="rest" />
       <FieldInput v-if="performs" v-bind="field('performed_on', true)" />
     </div>
     <template v-if="ends">

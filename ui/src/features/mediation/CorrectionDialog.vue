@@ -18,5 +18,6 @@ const form = useCaseForm(props.record, props.action, {
     :form="form" :record="record" :title="action.title" :submit="action.title" @done="emit('done', $event)" @close="emit('close')"
   >
     <p>{{ signed ? t('signMeans') : t('dropMeans') }}</p>
+    <p v-if="signed && record.settlement?.draft_warning" class="note" role="alert">▲ {{ record.settlement.draft_warning }}</p>
   </CaseDialog>
 </template>

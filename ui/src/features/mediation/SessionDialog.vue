@@ -30,7 +30,7 @@ const form: CaseForm = useCaseForm(props.record, props.action, {
     [`${at}held_at`]: Math.min(arranged ?? Infinity, now()), [`${at}place`]: place, [`${at}participants`]: everybody, meet_place: place,
   },
   shape(body) {
-    const inputs = only(body.inputs, (key) => key !== (agreed.value ? 'meet_at' : 'oral'))
+    const inputs = only(body.inputs, (key) => !(agreed.value ? ['meet_at'] : ['oral', 'agreed_sum']).includes(key))
     const applies = (path: string) => (path === 'meet_place' ? !!inputs.meet_at : agreed.value || !inAgreement(path))
     const shaped = { ...body, inputs, fields: only(body.fields, applies) }
     return agreed.value ? shapeAgreement(form, shaped) : shaped

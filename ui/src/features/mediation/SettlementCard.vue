@@ -12,7 +12,14 @@ const s = computed(() => props.record.settlement!)
 const paper = (id: string) => `/api/v1/records/${props.record.id}/papers/${id}`
 const file = computed(() => props.record.actions.find((a) => a.step === 'file' && a.allowed))
 const correct = () => emit('take', file.value!, { inputs: { document: 'agreement', item: 0 } })
-const decide = (step: string, title: string) => emit('take', { ...file.value!, step, title }, {})
+const decide = (step: string, title: string, given: Given = {}) => emit('take', { ...file.value!, step, title }, given)
+const pay = computed(() => props.record.actions.find((a) => a.step === 'pay' && a.allowed))
+const standing = computed(() => {
+  const { owed, overpaid, waived, performed } = s.value
+  if (overpaid) return t('overpaid', { sum: yuan(overpaid) })
+  if (owed) return performed ? t('unrecorded', { sum: yuan(owed) }) : t('owed', { sum: yuan(owed) })
+  return waived && s.value.paid !== s.value.total ? t('settled') : t('paidUp')
+})
 </script>
 
 <template>
@@ -28,6 +35,7 @@ const decide = (step: string, title: string) => emit('take', { ...file.value!, s
     </p>
     <div v-if="s.draft" class="note">
       <p>{{ t('draftWaits') }}</p>
+      <p v-if="s.draft_warning"><b>▲ {{ s.draft_warning }}</b></p>
       <p class="row">
         <a :href="paper(s.draft)" target="_blank" rel="noopener">{{ t('printCorrection') }}</a>
         <template v-if="file">
@@ -41,14 +49,29 @@ const decide = (step: string, title: string) => emit('take', { ...file.value!, s
     <p v-else-if="s.altered" class="note">{{ t('altered') }}</p>
     <p v-if="s.total">
       {{ t('paidOf', { total: yuan(s.total), paid: yuan(s.paid) }) }}<br>
-      <b :class="{ green: !s.owed }">{{ s.owed ? t('owed', { sum: yuan(s.owed) }) : t('paidUp') }}</b>
+      <template v-if="s.waived">{{ t('waived', { sum: yuan(s.waived) }) }}<br></template>
+      <b :class="{ green: !s.owed && !s.overpaid }">{{ standing }}</b>
       <template v-if="s.next_due"><br>{{ t('nextDue', { day: s.next_due, sum: yuan(s.next_amount) }) }}</template>
     </p>
+    <p v-if="s.owed && pay">
+      <button type="button" class="btn link" @click="emit('take', { ...pay, step: 'pay_sum' }, {})">{{ t('addPayment') }}</button>
+    </p>
+    <p v-else-if="s.owed && s.performed && record.state === 'archived'" class="soft small">{{ t('retrieveFirst') }}</p>
     <ol v-if="s.payments" :aria-label="t('payments')">
       <li v-for="(p, i) in s.payments" :key="i">
         <span class="num">{{ p.day }}</span> <b v-if="p.amount" class="num">{{ t('sum', { sum: yuan(p.amount) }) }}</b>
         <span v-if="p.earlier" class="tag quiet">{{ t('paidEarlier') }}</span>
         <p class="soft small">{{ p.payer }} {{ p.payee && `→ ${p.payee}` }} {{ p.remark }}</p>
+      </li>
+    </ol>
+    <ol v-if="s.waivers" :aria-label="t('waivers')">
+      <li v-for="w in s.waivers" :key="w.number">
+        <span class="num">{{ w.day }}</span> <b class="num">{{ t('waived', { sum: yuan(w.amount) }) }}</b>
+        <span v-if="w.earlier" class="tag quiet">{{ t('paidEarlier') }}</span>
+        <p class="soft small">{{ w.reason }}</p>
+        <button v-if="file" type="button" class="btn link" @click="decide('void_waiver', t('voidWaiver'), { inputs: { void: w.number } })">
+          {{ t('voidWaiver') }}
+        </button>
       </li>
     </ol>
   </section>

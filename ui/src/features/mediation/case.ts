@@ -22,6 +22,10 @@ export const yuan = (fen = 0) => (fen / 100).toLocaleString('en', { minimumFract
 export const nextItem = (record: RecordView, type: string) =>
   Math.max(0, ...(record.documents ?? []).filter((d) => d.type === type).map((d) => d.n + 1))
 
+/** Whether an instalment without an amount is still to be performed. */
+export const hasOpenDuty = ({ fields }: RecordView) =>
+  itemsOf('instalments', Object.keys(fields)).some((n) => !fields[`instalments/${n}/amount`]?.v && !fields[`instalments/${n}/paid_on`])
+
 /** The parties for whom their representatives sign. */
 export const represented = ({ fields }: RecordView) =>
   itemsOf('parties', Object.keys(fields)).filter((n) => fields[`parties/${n}/represented`]?.v && !fields[`parties/${n}/representative`]?.v)

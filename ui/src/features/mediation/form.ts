@@ -8,7 +8,7 @@ import type { Action, Field, RecordView } from '../../shared/types'
 export type CaseForm = ReturnType<typeof useCaseForm>
 interface Options {
   /** Without one, the form takes only the step of its action. */
-  route?: 'acceptance' | 'session' | 'agreement' | 'correction' | 'payment' | 'closing' | 'ending'
+  route?: 'acceptance' | 'session' | 'agreement' | 'correction' | 'payment' | 'waiver' | 'closing' | 'ending'
   /** The fields of the case that the form may change. They begin with their present values. */
   fields: string[]
   values?: Values

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { read } from '../../shared/typed'
-import { addClause, firstBlank, inCapitals, inFiguresAndCapitals, reword, wordingOf } from './terms'
+import { addClause, firstBlank, inCapitals, inFiguresAndCapitals, rename, reword, usableNames, wordingOf } from './terms'
 
 /** Reads capitals digit by digit, as a teller does. It shares nothing with the code under test. */
 function parse(capitals: string): number {
@@ -60,6 +60,17 @@ describe('the terms', () => {
     expect(drafted).toBe('一、被申请人于2027年1月5日前在【位置】支付人民币陆仟元整（¥6,000.00）。')
     expect(reword(drafted, first, second)).toBe('一、被申请人于达成协议时当场在【位置】支付人民币伍角（¥0.50）。')
     expect(reword(drafted, first, unknown)).toBe(`一、${clause}`)
+  })
+
+  it('follow a name through every key that is typed, and leave other words alone', () => {
+    let [names, terms] = [['甲（某）厂', '王明华', '王明'], '被申请人王明华、王明向申请人甲（某）厂付清。王家的树不砍。']
+    for (const typed of ['王明', '王', '', '汪', '汪明华']) {
+      const now = usableNames(names, [names[0], typed, names[2]])
+      terms = rename(terms, names, now)
+      names = now
+    }
+    expect(terms).toBe('被申请人汪明华、王明向申请人甲（某）厂付清。王家的树不砍。')
+    expect(rename('申请人A(1)收款。', ['A(1)'], ['B$&'])).toBe('申请人B$&收款。')
   })
 
   it('are numbered on, after what was typed by hand', () => {

@@ -1,5 +1,6 @@
 // Words the terms of an agreement. They are Chinese whatever language the screen speaks.
 import { isRead } from '../../shared/typed'
+import { chinese as sides } from './partywords'
 import { chinese } from './words'
 
 /** A whole number in capitals. One zero stands for any run of skipped places. */
@@ -37,6 +38,20 @@ export function wordingOf(sum: unknown, manner: unknown, day: unknown): Wording 
 /** Keeps the text in step with a sum or a deadline that has changed. */
 export const reword = (text: string, before: Wording, now: Wording): string =>
   now.reduce((out, words, i) => out.split(before[i]).join(words).split(blanks[i]).join(words), text)
+
+/** Keeps the text in step with changed names. It touches only those that follow a role, as model clauses write them. */
+export function rename(text: string, before: string[], now: string[]): string {
+  const known = before.filter(Boolean).sort((a, b) => b.length - a.length)
+  if (!known.length) return text
+  const name = `(?:${known.map((n) => n.replace(/[.*+?^${}()|[\]\\]/g, '\\$&')).join('|')})`
+  const named = new RegExp(`(${Object.values(sides.roles).join('|')})(${name}(?:${sides.and}${name})*)`, 'g')
+  return text.replace(named, (_, role: string, list: string) =>
+    role + list.replace(new RegExp(name, 'g'), (was) => now[before.indexOf(was)] || was))
+}
+
+/** The names for the text. While one is typed it may be empty or equal another, and then the text keeps the one before. */
+export const usableNames = (before: string[], typed: string[]): string[] =>
+  typed.map((name, n) => (name && !typed.some((other, i) => i !== n && other === name) ? name : before[n] ?? ''))
 
 /** Appends a clause as the next numbered item. */
 export function addClause(terms: string, clause: string, wording: Wording): string {

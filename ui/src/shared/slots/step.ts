@@ -19,6 +19,6 @@ export interface StepContext {
  * `units` is a place of fixed height above the receiver of a dispatch, and `notes` is below the buttons.
  * `closing` is the end of the form that closes or files a mediation case.
  * A `dialog` replaces the console's form: it gets `record` and its `props`, and emits `done` and `close`.
- * A `phoneDialog` replaces the phone's form. It gets only `record`, and does not use the outbox.
+ * A `phoneDialog` replaces the phone's form. It gets the same, and does not use the outbox.
  */
 export type StepSlot = Slot<'units' | 'notes' | 'closing' | 'dialog' | 'phoneDialog', StepContext>
