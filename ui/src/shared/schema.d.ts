@@ -3726,8 +3726,8 @@ export interface paths {
         get?: never;
         put?: never;
         /**
-         * File the agreement for signing. With the input oral, record an oral agreement
-         * @description File the agreement for signing. With the input oral, record an oral agreement. For grid_member, village_cadre, mediator, duty_officer, station_officer, leader, justice_officer, petition_officer, county_officer.
+         * File the agreement for signing. With the input oral, record an oral agreement. Where the terms name other sums, the input agreed_sum says which is to be paid
+         * @description File the agreement for signing. With the input oral, record an oral agreement. Where the terms name other sums, the input agreed_sum says which is to be paid. For grid_member, village_cadre, mediator, duty_officer, station_officer, leader, justice_officer, petition_officer, county_officer.
          */
         post: operations["draftMediationAgreement"];
         delete?: never;
@@ -3766,8 +3766,8 @@ export interface paths {
         get?: never;
         put?: never;
         /**
-         * Record a return visit and the performance. With the input close or archive, also close or archive the case
-         * @description Record a return visit and the performance. With the input close or archive, also close or archive the case. For grid_member, village_cadre, mediator, duty_officer, station_officer, leader, justice_officer, petition_officer, county_officer.
+         * Record a return visit and the performance. With the input close or archive, also close or archive the case. While money is owed, the input rest says whether it was paid or waived
+         * @description Record a return visit and the performance. With the input close or archive, also close or archive the case. While money is owed, the input rest says whether it was paid or waived. For grid_member, village_cadre, mediator, duty_officer, station_officer, leader, justice_officer, petition_officer, county_officer.
          */
         post: operations["closeMediation"];
         delete?: never;
@@ -3846,10 +3846,30 @@ export interface paths {
         get?: never;
         put?: never;
         /**
-         * Record a meeting with its papers and any agreement. Inputs: rights_told, identity_checked, oral, meet_at
-         * @description Record a meeting with its papers and any agreement. Inputs: rights_told, identity_checked, oral, meet_at. For grid_member, village_cadre, mediator, duty_officer, station_officer, leader, justice_officer, petition_officer, county_officer.
+         * Record a meeting with its papers and any agreement. Inputs: rights_told, identity_checked, oral, meet_at, agreed_sum
+         * @description Record a meeting with its papers and any agreement. Inputs: rights_told, identity_checked, oral, meet_at, agreed_sum. For grid_member, village_cadre, mediator, duty_officer, station_officer, leader, justice_officer, petition_officer, county_officer.
          */
         post: operations["recordMediationSession"];
+        delete?: never;
+        options?: never;
+        head?: never;
+        patch?: never;
+        trace?: never;
+    };
+    "/mediations/{id}/waiver": {
+        parameters: {
+            query?: never;
+            header?: never;
+            path?: never;
+            cookie?: never;
+        };
+        get?: never;
+        put?: never;
+        /**
+         * Record that the input amount was waived, or void the waiver whose number is the input void. The note explains it
+         * @description Record that the input amount was waived, or void the waiver whose number is the input void. The note explains it. For grid_member, village_cadre, mediator, duty_officer, station_officer, leader, justice_officer, petition_officer, county_officer.
+         */
+        post: operations["recordMediationWaiver"];
         delete?: never;
         options?: never;
         head?: never;
@@ -11433,12 +11453,17 @@ export interface components {
             altered?: boolean;
             correctable?: boolean;
             draft?: string;
+            draft_warning?: string;
             next_amount?: number;
             next_due?: string;
+            overpaid?: number;
             owed?: number;
             paid?: number;
             payments?: components["schemas"]["Payment"][];
+            performed?: boolean;
             total?: number;
+            waived?: number;
+            waivers?: components["schemas"]["Waiver"][];
         };
         SetupAdmin: {
             desk?: boolean;
@@ -12139,6 +12164,13 @@ export interface components {
             file: string;
             id: string;
             rows: number;
+        };
+        Waiver: {
+            amount: number;
+            day: string;
+            earlier?: boolean;
+            number: number;
+            reason?: string;
         };
         Wall: {
             audio: string;
@@ -21649,6 +21681,53 @@ export interface operations {
         };
     };
     recordMediationSession: {
+        parameters: {
+            query?: never;
+            header: {
+                "Idempotency-Key": string;
+                "X-CSRF-Token": string;
+            };
+            path: {
+                id: string;
+            };
+            cookie?: never;
+        };
+        requestBody: {
+            content: {
+                "application/json": components["schemas"]["StepInput"];
+            };
+        };
+        responses: {
+            /** @description OK */
+            200: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/json": components["schemas"]["Record"];
+                };
+            };
+            400: components["responses"]["400"];
+            401: components["responses"]["401"];
+            403: components["responses"]["403"];
+            404: components["responses"]["404"];
+            409: components["responses"]["409"];
+            413: components["responses"]["413"];
+            422: components["responses"]["422"];
+            429: components["responses"]["429"];
+            503: components["responses"]["503"];
+            /** @description Problem */
+            default: {
+                headers: {
+                    [name: string]: unknown;
+                };
+                content: {
+                    "application/problem+json": components["schemas"]["Problem"];
+                };
+            };
+        };
+    };
+    recordMediationWaiver: {
         parameters: {
             query?: never;
             header: {

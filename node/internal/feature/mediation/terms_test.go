@@ -53,10 +53,12 @@ func TestTermsFollowACorrectedName(t *testing.T) {
 	d.refuses(terms, form, values{name: "钱阿", terms: "被申请人钱阿赔偿800元。钱阿木道歉。"}, nil)
 	d.send(form, values{name: "钱阿木根", terms: "被申请人钱阿木根（曾用名钱阿木）赔偿800元。"}, nil)
 	d.send(form, values{name: "钱阿牧", terms: "被申请人钱阿牧赔偿800元。"}, nil).send("decideMediationCorrection", nil, values{"drop": true})
-	if strings.Contains(d.prints("cover", "钱阿木", "赵水耕"), "钱阿木根") || d.page.Fields["parties/1/signed"].V != true {
+	stillSigned := d.page.Fields["parties/1/signed"].V == true
+	d.send(form, values{terms: "被申请人钱阿木赔偿800元并道歉。"}, nil)
+	if next := d.prints(d.page.Settlement.Draft, "赵水耕"); !stillSigned || strings.Contains(next, "钱阿木根") || strings.Contains(next, "钱阿牧") {
 		t.Error("dropping the draft does not restore the party")
 	}
 
-	d.send(form, values{terms: "被申请人钱阿木赔偿800元并道歉。"}, nil).take("amend", typo(values{name: "钱阿牧"}))
+	d.take("amend", typo(values{name: "钱阿牧"}))
 	d.refuses(terms, "decideMediationCorrection", nil, values{"signed": true})
 }
