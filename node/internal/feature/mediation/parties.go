@@ -36,9 +36,12 @@ func (p *plan) parties(next string) {
 	}
 	for some := range slices.Chunk(all, partiesPerStep) {
 		if fields := p.claim(func(at string) bool { return slices.Contains(some, path.Dir(at)+"/") }); len(fields) > 0 {
-			step := matter.PlannedStep{Step: "parties", Input: matter.Input{Fields: fields}}
-			if !p.fits(step.Step) { // An agreement is corrected while it is being performed.
-				step.Step, step.Input.Inputs = "amend", values{"reason": "typo"}
+			step := matter.PlannedStep{Step: "parties", Input: matter.Input{Fields: fields, Inputs: values{}}}
+			if !records.AwaitsOutcome(p.record.State) { // The change belongs to the draft of a correction.
+				step.Input.Inputs = marks.SignAgain.Inputs()
+			}
+			if !p.fits(step.Step) {
+				step.Step, step.Input.Inputs["reason"] = "amend", "typo"
 			}
 			p.steps = append(p.steps, step)
 		}

@@ -8,7 +8,6 @@ import (
 	"path"
 	"slices"
 	"strings"
-	"time"
 
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/core/agreements"
@@ -79,25 +78,20 @@ func (p *plan) signedTerms() values {
 }
 
 // partiesBeforeDraft returns the values that undo what the forms of a correction changed in who the parties are.
-// A form writes its steps at once, so a change belongs to one if the same person filed the draft within the second.
+// A party who was added stays, and so does what another step has changed since.
 func (p *plan) partiesBeforeDraft() values {
-	steps, out := records.StandingSteps(p.record), values{}
-	var filing domain.Entry
-	for i, e := range slices.Backward(steps) {
-		if mark := marks.OfAny(e); mark == marks.CorrectionSigned || mark == marks.CorrectionDropped || records.AwaitsOutcome(e.From) {
+	out, kept := values{}, map[string]bool{}
+	for i, e := range slices.Backward(records.StandingSteps(p.record)) {
+		mark := marks.OfAny(e)
+		if mark == marks.CorrectionSigned || mark == marks.CorrectionDropped || records.AwaitsOutcome(e.From) {
 			break
 		}
-		if document, _ := agreements.DocumentOf(p.def, e); document == agreements.DocAgreement {
-			filing = e
-		}
-		if e.Actor != filing.Actor || filing.At-e.At > time.Second.Milliseconds() {
-			continue
-		}
 		for _, at := range e.Changed {
-			if head(at) != "parties" || !slices.Contains([]string{"name", "role", "idcard", "signed"}, path.Base(at)) {
+			kept[at] = kept[at] || mark != marks.SignAgain
+			if kept[at] || head(at) != "parties" || !slices.Contains([]string{"name", "role", "idcard", "signed"}, path.Base(at)) {
 				continue
 			}
-			if before := letters.RecordAt(p.record, i-1); before.Has(path.Dir(at) + "/role") { // A party who was added stays.
+			if before := letters.RecordAt(p.record, i-1); before.Has(path.Dir(at) + "/role") {
 				stored, err := p.app.Records.Show(p.view, before).Values(at)
 				out[at], p.failed = stored[at], errors.Join(p.failed, err, p.app.Records.RequireKeys(before, before.Sealed...))
 			}

@@ -48,7 +48,7 @@ func TestTermsFollowACorrectedName(t *testing.T) {
 	t.Parallel()
 	const form, name = "draftMediationAgreement", "parties/1/name"
 	d := signs(apptest.New(t), with(damages(800), values{terms: "被申请人钱阿木赔偿800元。"})).pays(0, 100)
-	d.take("amend", typo(values{"parties/0/name": "赵水耕"})).Time.Add(time.Minute)
+	d.take("amend", typo(values{"parties/0/name": "赵水耕"}))
 	d.refuses(terms, form, values{name: "钱阿牧"}, nil)
 	d.refuses(terms, form, values{name: "钱阿", terms: "被申请人钱阿赔偿800元。钱阿木道歉。"}, nil)
 	d.send(form, values{name: "钱阿木根", terms: "被申请人钱阿木根（曾用名钱阿木）赔偿800元。"}, nil)

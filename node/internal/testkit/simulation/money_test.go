@@ -8,6 +8,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/api"
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
+	"github.com/fengqiao/fengqiao/node/internal/host/indexing"
 )
 
 func mayWaive(_ *person, pg *page) bool { return settles(pg, "waive") }
@@ -40,7 +41,14 @@ func (f *form) correctSum() bool {
 		sum = max(1, sum/4)
 	}
 	f.fields = object{"agreed_amount": sum, "performance_kind": "immediate"}
-	return f.send(domain.Step{ID: f.verb}, "/mediations/"+f.m.id+"/agreement", object{"fields": f.fields}, nil)
+	for path := range f.page.Fields {
+		if strings.HasPrefix(path, "parties/") && strings.HasSuffix(path, "/amount") {
+			f.fields[path] = nil
+		}
+	}
+	f.free = true // The form checks more than the single steps that made the case.
+	body := object{"fields": f.fields, "inputs": object{"rights_told": true, "identity_checked": true}}
+	return f.send(domain.Step{ID: f.verb}, "/mediations/"+f.m.id+"/agreement", body, nil)
 }
 
 // sumsAgree is rule 18.
@@ -70,7 +78,7 @@ func (w *world) sumsAgree(m *matter) {
 
 	month := w.now().In(records.Local).Format("2006-01")
 	var counted api.RecordPage
-	if !justice.call("GET", "/reports/"+month+"/cases?table=places&column=performed", nil, &counted).ok() {
+	if !justice.call("GET", "/reports/"+month+"/cases?table=places&row=total&column=performed", nil, &counted).ok() {
 		return
 	}
 	at := slices.IndexFunc(counted.Items, func(row api.RecordRow) bool { return row.ID == m.id })
@@ -119,6 +127,7 @@ func TestAPaymentFindsItsCase(t *testing.T) {
 			a.justice draft_agreement m1; a.justice agree_written m1`)
 		m, justice := w.matter("m1"), w.person("a.justice")
 		finds := func() bool {
+			w.check(justice.box.index.CatchUp(t.Context(), indexing.Source(justice.box.Inside())))
 			return strings.Contains(justice.must("POST", "/search", object{"q": "7000"}, nil).Body.String(), m.id)
 		}
 		before := finds()
