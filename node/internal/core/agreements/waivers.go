@@ -34,7 +34,8 @@ func (b *Balance) readWaivers(all Agreements) {
 			continue
 		}
 		b.LastWaiver = max(b.LastWaiver, said.Int("number"))
-		b.Waivers = append(b.Waivers, Waiver{said.Int("number"), all.roundAfter(int(said.Int("agreement"))), said.Text("day"), said.Int("amount")})
+		round := all.roundAfter(int(said.Int("agreement")))
+		b.Waivers = append(b.Waivers, Waiver{said.Int("number"), round, said.Text("day"), said.Int("amount")})
 	}
 	b.Waivers = slices.DeleteFunc(b.Waivers, func(w Waiver) bool { return slices.Contains(void, w.Number) })
 }

@@ -60,8 +60,8 @@ func (p *plan) checkSum() (sentence string) {
 	switch sum, named := yuan(total), listSums(others); {
 	case total == 0 || len(others) == 0:
 	case said == 0:
-		p.wrong.Add(inputAgreedSum, "which_sum", "协议金额是 "+sum+" 元，协议内容里写有 "+named+" 元。实际要付的一共是多少？",
-			"The agreed amount is "+sum+" yuan, and the terms name "+named+". How much is to be paid in all?")
+		p.wrong.Add(inputAgreedSum, "which_sum", "协议金额是 "+sum+" 元，协议内容里另有 "+named+" 元。实际要付的一共是多少？",
+			"The agreed amount is "+sum+" yuan, but the terms have other sums: "+named+". How much is to be paid in all?")
 	case said != total:
 		p.wrong.Add("agreed_amount", "other_sum", "实际要付 "+yuan(said)+" 元，协议金额请填这个数",
 			yuan(said)+" yuan are to be paid, so enter that as the agreed amount.")

@@ -201,7 +201,7 @@ func (p *filler) sides(parties []string) (out [][]string) {
 }
 
 // shares states the agreed sum, and lists the parties' sums that no roster has shown.
-// Before version 9 of the kind no paper stated it, so a copy does not gain it beside terms that name only other sums.
+// A case before version 9 of the kind was signed without that line, so its copy does not gain it beside terms that name only other sums.
 func (p *filler) shares(all []string) (out []printing.Block) {
 	total := p.f.Record.Int("agreed_amount")
 	if total > 0 && !p.blank && (p.f.Def.Version >= 9 || p.statesTotal(total)) {

@@ -172,7 +172,8 @@ func (v *viewer) read(def *domain.Definition, r *domain.Record, sight domain.Sig
 	}
 	names := records.PathsOf(r, def.Search.Names)
 	named := slices.Concat(records.PathsOf(r, def.Search.Text), names, []string{"former_mediators"}) // The frozen kind omits that one.
-	if a := v.Access(r); !a.ReadsWords() && !a.Emergency {                                           // What stands in for them is not in the index. The wording is, as a note.
+	if a := v.Access(r); !a.ReadsWords() && !a.Emergency {
+		// What stands in for them is not in the index. The wording is, as a note.
 		named = slices.DeleteFunc(named, func(path string) bool { return path == domain.FieldTitle || records.IsStory(path) })
 	}
 	for _, s := range r.Sealed {
