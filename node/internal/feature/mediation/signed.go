@@ -5,6 +5,7 @@ import (
 	"errors"
 	"maps"
 	"math"
+	"path"
 	"slices"
 	"strings"
 
@@ -55,6 +56,7 @@ func (p *plan) correction() {
 		b.ReadPlan(p.record)
 	default:
 		fields, mark = p.signedTerms(), marks.CorrectionDropped
+		maps.Copy(fields, p.partiesBeforeDraft())
 		b.Record = p.record.Clone()
 		maps.Copy(b.Record.Open, fields)
 	}
@@ -72,6 +74,29 @@ func (p *plan) signedTerms() values {
 	out := values{}
 	for _, path := range paths {
 		out[path] = stored[path]
+	}
+	return out
+}
+
+// partiesBeforeDraft returns the values that undo what the forms of a correction changed in who the parties are.
+// A party who was added stays, and so does what another step has changed since.
+func (p *plan) partiesBeforeDraft() values {
+	out, kept := values{}, map[string]bool{}
+	for i, e := range slices.Backward(records.StandingSteps(p.record)) {
+		mark := marks.OfAny(e)
+		if mark == marks.CorrectionSigned || mark == marks.CorrectionDropped || records.AwaitsOutcome(e.From) {
+			break
+		}
+		for _, at := range e.Changed {
+			kept[at] = kept[at] || mark != marks.SignAgain
+			if kept[at] || head(at) != "parties" || !slices.Contains([]string{"name", "role", "idcard", "signed"}, path.Base(at)) {
+				continue
+			}
+			if before := letters.RecordAt(p.record, i-1); before.Has(path.Dir(at) + "/role") {
+				stored, err := p.app.Records.Show(p.view, before).Values(at)
+				out[at], p.failed = stored[at], errors.Join(p.failed, err, p.app.Records.RequireKeys(before, before.Sealed...))
+			}
+		}
 	}
 	return out
 }

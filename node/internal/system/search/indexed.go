@@ -2,6 +2,7 @@ package search
 
 import (
 	"context"
+	"maps"
 	"slices"
 	"strconv"
 	"strings"
@@ -172,7 +173,8 @@ func (v *viewer) read(def *domain.Definition, r *domain.Record, sight domain.Sig
 	}
 	names := records.PathsOf(r, def.Search.Names)
 	named := slices.Concat(records.PathsOf(r, def.Search.Text), names, []string{"former_mediators"}) // The frozen kind omits that one.
-	if a := v.Access(r); !a.ReadsWords() && !a.Emergency {                                           // What stands in for them is not in the index. The wording is, as a note.
+	if a := v.Access(r); !a.ReadsWords() && !a.Emergency {
+		// What stands in for them is not in the index. The wording is, as a note.
 		named = slices.DeleteFunc(named, func(path string) bool { return path == domain.FieldTitle || records.IsStory(path) })
 	}
 	for _, s := range r.Sealed {
@@ -231,13 +233,15 @@ func (v *viewer) read(def *domain.Definition, r *domain.Record, sight domain.Sig
 	return out, slices.Compact(slices.Sorted(slices.Values(append(withEnds(numbers), receipts...)))), err
 }
 
-// sumsAndDates returns a record's open fields of money and dates, so that they find it even if no text repeats them.
+// sumsAndDates returns a record's sums, also those in groups and documents, and its dates. They find it even if no text repeats them.
 func (v *viewer) sumsAndDates(def *domain.Definition, r *domain.Record) (out []view.Passage) {
-	for _, field := range def.Fields {
-		if field.Type == domain.TypeMoney && r.Int(field.Key) > 0 {
-			yuan := strconv.FormatFloat(float64(r.Int(field.Key))/100, 'f', -1, 64)
+	for _, path := range slices.Sorted(maps.Keys(r.Open)) {
+		if field, known := def.FieldAt(path); known && field.Type == domain.TypeMoney && r.Int(path) > 0 {
+			yuan := strconv.FormatFloat(float64(r.Int(path))/100, 'f', -1, 64)
 			out = append(out, view.Passage{Class: domain.SightText, Title: field.Title.In(v.Lang), Text: yuan + "元"})
 		}
+	}
+	for _, field := range def.Fields {
 		if field.Type == domain.TypeDate && r.Text(field.Key) != "" {
 			out = append(out, view.Passage{Class: domain.SightText, Title: field.Title.In(v.Lang), Text: r.Text(field.Key)})
 		}
