@@ -198,6 +198,7 @@ type WallEvent struct {
 	VillageName string `json:"village_name"`
 	StateTitle  string `json:"state_title"`
 	Tone        string `json:"tone"`
+	Cry         bool   `json:"cry,omitempty"` // for help: type_text says so, and at is its time
 	Lng         int64  `json:"lng,omitempty"` // snapped to about 100 m
 	Lat         int64  `json:"lat,omitempty"`
 }
@@ -314,6 +315,7 @@ type WallRunning struct {
 	HouseName   string `json:"house_name,omitempty"` // where it is another's than the wall's
 	At          int64  `json:"at"`                   // since when
 	Response    bool   `json:"response"`
+	Cry         bool   `json:"cry,omitempty"` // for help: title says so, and at is its time
 	Tasks       int64  `json:"tasks"`
 	Done        int64  `json:"done"`
 	Late        int64  `json:"late"` // tasks whose time has passed

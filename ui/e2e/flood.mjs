@@ -59,6 +59,31 @@ export default async function ({ data, port, password, context, test }) {
     await lookAtAll('begun')
   })
 
+  await test('a cry for help is named on a small wall, beside the households that are still there', async () => {
+    await wall.setViewportSize({ width: 1366, height: 768 })
+    const lamp = await grid('POST', '/records', { kind: 'event', fields: { title: '路灯不亮', type: '01' } })
+    await grid('POST', `/records/${lamp.id}/steps/note`, { note: '电工触电昏迷了' })
+    await wall.locator('.incident strong', { hasText: '可能有人遇险' }).waitFor()
+    await wall.locator('.inside', { hasText: /1 户不肯走、2 户未上门.*已到 1/s }).waitFor()
+    await look(wall, 'flood-cry-wall')
+    await duty('POST', `/records/${lamp.id}/steps/false_alarm`, {})
+    await wall.setViewportSize({ width: 1920, height: 1080 })
+  })
+
+  await test('the response’s page and the phone give each person one state, also after a call-out has ended', async () => {
+    const { items, people } = await duty('GET', `/callouts?record=${response}`)
+    await duty('POST', `/callouts/${items.find((c) => c.title.includes('转移')).id}/end`, {})
+    await desk.goto(`${fengqiao}/app/r/${response}`)
+    await desk.locator('.callout').getByText('已结束').waitFor()
+    assert(await desk.locator('.callout details .person').count() === people.length, 'somebody is listed twice')
+    await until('the page counts who is there', async () => (await desk.locator('.turnout b').first().innerText()) === '1')
+    await look(desk, 'flood-people')
+    const inField = await open(fengqiao, 'grid', '/m', phone)
+    await inField.getByText('您的状态：已到').waitFor()
+    assert(!(await inField.locator('.summons').count()), 'the phone wants another answer')
+    await look(inField, 'flood-own-state')
+  })
+
   await test('the handover in the middle of it has those counts, and its print the households', async () => {
     await desk.goto(`${fengqiao}/app/duty`)
     await acknowledgeAll(desk)

@@ -7625,6 +7625,7 @@ export interface components {
             drill?: boolean;
             id: string;
             lacking: string[];
+            next?: string[];
             people: components["schemas"]["Called"][];
             reason: string;
             record?: string;
@@ -7653,9 +7654,23 @@ export interface components {
         };
         CalloutList: {
             items: components["schemas"]["Callout"][];
-            people: components["schemas"]["Called"][];
+            people: components["schemas"]["PersonState"][];
+            rolls: components["schemas"]["CalloutRoll"][];
             strays?: components["schemas"]["ReplyText"][];
             waits?: boolean;
+        };
+        CalloutProgress: {
+            at: number;
+            drill?: boolean;
+            id: string;
+            lacking: string[];
+            next?: string[];
+            reason: string;
+            record?: string;
+            running: boolean;
+            title: string;
+            village?: string;
+            wordless?: boolean;
         };
         CalloutReplied: {
             answered: number;
@@ -7664,6 +7679,11 @@ export interface components {
             call?: string;
             phone: string;
             text: string;
+        };
+        CalloutRoll: {
+            callouts: components["schemas"]["CalloutProgress"][];
+            people: components["schemas"]["PersonState"][];
+            turnout: components["schemas"]["Turnout"];
         };
         Card: {
             against: string;
@@ -10245,6 +10265,7 @@ export interface components {
             answer?: "coming" | "there" | "cannot";
             at: number;
             drill?: boolean;
+            earlier?: string[];
             id: string;
             phone?: string;
             reason: string;
@@ -10256,6 +10277,7 @@ export interface components {
         };
         OwnCallouts: {
             items: components["schemas"]["OwnCallout"][];
+            states: components["schemas"]["OwnCallout"][];
             ways: string[];
         };
         OwnDevice: {
@@ -10336,6 +10358,29 @@ export interface components {
         };
         PersonList: {
             items: components["schemas"]["Person"][];
+        };
+        PersonState: {
+            /** @enum {string} */
+            answer?: "coming" | "there" | "cannot";
+            answered_at?: number;
+            arrived_at?: number;
+            awaited?: boolean;
+            called_at?: number;
+            callout: string;
+            contact?: boolean;
+            id: string;
+            left_at?: number;
+            messages?: components["schemas"]["MessageState"][];
+            name: string;
+            office: string;
+            phone?: string;
+            replies?: components["schemas"]["ReplyText"][];
+            telephone?: boolean;
+            tries: components["schemas"]["CalledTry"][];
+            unit: string;
+            unreached?: boolean;
+            village?: string;
+            ways: string[];
         };
         /** @description The fields of the kind petition. */
         PetitionFields: {
@@ -12221,6 +12266,7 @@ export interface components {
         };
         WallEvent: {
             at: number;
+            cry?: boolean;
             id: string;
             kind_title: string;
             lat?: number;
@@ -12256,6 +12302,7 @@ export interface components {
         WallIncident: {
             at: number;
             counted_at?: number;
+            cry?: boolean;
             done: number;
             holder_name: string;
             households?: string;
@@ -12371,6 +12418,7 @@ export interface components {
         WallRunning: {
             at: number;
             counts?: components["schemas"]["Counts"];
+            cry?: boolean;
             done: number;
             house_name?: string;
             id: string;

@@ -36,7 +36,8 @@ function stand(u: NonNullable<Snapshot['incident']>['units'][0]) {
           <b>{{ data.incident.village_name || data.incident.holder_name }}</b>
           <time>{{ since('incident', serverNow - data.incident.at) }}</time>
         </p>
-        <strong class="typed">{{ data.incident.title || subject(data.incident) }}</strong>
+        <strong class="typed">{{ (!data.incident.cry && data.incident.title) || subject(data.incident) }}</strong>
+        <span v-if="data.incident.cry && data.incident.title" class="typed">{{ data.incident.title }}</span>
         <span v-if="data.incident.place" class="typed">{{ data.incident.place }}</span>
       </div>
       <p v-if="part !== 'tasks'" class="facts">

@@ -13,6 +13,7 @@ import { companionsOf } from './companions'
 import { useBeat, useFeed, useOutlines, type Snapshot, type WallRunning } from './feed'
 import { geometry, none, size, squeezed, unit, useFrame, type Page } from './frame'
 import { t } from './i18n'
+import InsideBand from './InsideBand.vue'
 import { feedKey } from './keys'
 import PageView from './PageView.vue'
 import PairingCode from './PairingCode.vue'
@@ -90,8 +91,13 @@ const running = computed(() => {
   const told = shown.value?.cells.some((c) => c.columns.flat().some((n) => n === 'incident' || n === 'head'))
   const others = (r: WallRunning) => r.id !== data.incident?.id && (data.running!.length > 1 || !data.incident?.response)
   const worded = (r: WallRunning) =>
-    (r.id === data.incident?.id && !r.response ? { ...r, title: data.incident.title || subject(data.incident) } : r)
+    (r.id === data.incident?.id && !r.response && !r.cry ? { ...r, title: data.incident.title || subject(data.incident) } : r)
   return data.running?.filter((r) => !told || others(r)).map(worded) ?? []
+})
+/** inside is true while households remain that the page itself does not tell of. */
+const inside = computed(() => {
+  const hasScene = shown.value?.cells.some((c) => c.columns.flat().includes('scene'))
+  return data.situation?.households && !(hasScene && data.incident?.households === data.situation.households)
 })
 const titleOf = (id: string) =>
   data.sections?.find((s) => s.kind === id && id !== 'incident')?.title
@@ -193,6 +199,7 @@ watch(() => data.screen?.tried, async (tried, before) => {
       <p v-if="data.title?.welcome && shown" class="bar welcome">{{ data.title.welcome }}</p>
       <WarningBand :all="data.warnings" />
       <RunningBand v-if="running.length" :running="running" :all="data.situation" />
+      <InsideBand v-if="inside" :all="data.situation!" />
       <AlarmBanner v-if="alarms.length" :alarms="alarms" :raised="data.alarms_raised ?? 0" />
     </div>
     <main v-if="data.server_time && shown" :data-sheets="taken ? 1 : frame.sheets.length" @click="turn">

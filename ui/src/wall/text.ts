@@ -30,8 +30,9 @@ export const weekday = (ms: number) => t('wall.weekday', { day: dayName(ms) })
 export const names = (list: string[], most = 4) =>
   list.length > most ? t('wall.cover.names', { names: list.slice(0, most).join(t('mark.and')), n: list.length }) : list.join(t('mark.and'))
 
-/** subject says what a matter is about, as closely as the box tells. */
-export const subject = (row: { topic?: string; type_text: string; kind_title: string }) => row.topic || row.type_text || row.kind_title
+/** subject says what a matter is about, as closely as the box tells. A cry for help goes before its matter's topic. */
+export const subject = (row: { cry?: boolean; topic?: string; type_text: string; kind_title: string }) =>
+  (!row.cry && row.topic) || row.type_text || row.kind_title
 
 /** crewOf has those of a shift in full where the box gave that, and else masked. */
 export const crewOf = (s: Snapshot['duty']): NonNullable<Snapshot['duty']['people']> =>

@@ -2,7 +2,6 @@ package callout
 
 import (
 	"bytes"
-	"cmp"
 	"context"
 	"encoding/binary"
 	"errors"
@@ -13,11 +12,9 @@ import (
 	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/core/health"
-	"github.com/fengqiao/fengqiao/node/internal/core/lookup"
 	"github.com/fengqiao/fengqiao/node/internal/core/matter"
 	"github.com/fengqiao/fengqiao/node/internal/core/policy"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
-	"github.com/fengqiao/fengqiao/node/internal/lib/errs"
 	"github.com/fengqiao/fengqiao/node/internal/model/incident"
 	"github.com/fengqiao/fengqiao/node/internal/model/integration"
 	"github.com/fengqiao/fengqiao/node/internal/model/muster"
@@ -49,35 +46,9 @@ func (b *Callouts) advance(ctx context.Context) (failed error) {
 		_, err := b.seatedSince(tenant) // It is noted at once, so that codes are free when they are needed.
 		failed = errors.Join(failed, err, b.followResponses(ctx, tenant), b.followAlarms(ctx, tenant))
 		running, err := incident.Of(b.app).CallOuts(tenant)
-		failed = errors.Join(failed, err, b.shareArrivals(ctx, running))
+		failed = errors.Join(failed, err)
 		for _, r := range running {
 			failed = errors.Join(failed, b.advanceOne(ctx, r))
-		}
-	}
-	return failed
-}
-
-// shareArrivals enters as there whoever is still coming in one call-out and has arrived in another to the same matter.
-// It puts the changed call-outs in the place of the given ones.
-func (b *Callouts) shareArrivals(ctx context.Context, running []*domain.Record) (failed error) {
-	type presence struct {
-		matter envelope.RecordID
-		person string
-	}
-	arrived := map[presence]int64{}
-	for _, r := range running {
-		for _, p := range muster.Called([]*domain.Record{r}) {
-			if p.Answer == muster.There && !muster.About(r).IsZero() {
-				arrived[presence{muster.About(r), p.ID}] = p.Arrived
-			}
-		}
-	}
-	for i, r := range running {
-		for _, p := range muster.Called([]*domain.Record{r}) {
-			if at := arrived[presence{muster.About(r), p.ID}]; at > 0 && p.Answer == muster.Coming {
-				after, err := b.answerFor(ctx, r, p, muster.There, max(at, p.LastAnswered))
-				running[i], failed = cmp.Or(after, running[i]), errors.Join(failed, err)
-			}
 		}
 	}
 	return failed
@@ -103,7 +74,7 @@ func (b *Callouts) advanceOne(ctx context.Context, r *domain.Record) error {
 		_, err := b.app.Commands.StepWith(ctx, box, r.ID, "end", "", matter.Input{}, matter.Vouched())
 		return err
 	}
-	if about != nil {
+	if about != nil && about.Definition.ID != records.KindIncident { // See followResponse for the tasks of a response.
 		if r, err = b.takeSignatures(ctx, r, about); err != nil {
 			return err
 		}
@@ -293,6 +264,11 @@ func (b *Callouts) followResponse(ctx context.Context, response *domain.Record, 
 	if err != nil {
 		return err
 	}
+	if r != nil { // A signature answers no call to another place, and counts after the call-out's end too.
+		if r, err = b.takeSignatures(ctx, r, response); err != nil {
+			return err
+		}
+	}
 	fields, box := b.furtherTeams(response, tenant, r, hold), b.app.Commands.SystemCaller(tenant)
 	if len(fields) == 0 {
 		return nil
@@ -374,54 +350,4 @@ func peopleOf(p *policy.Policy, tenant, unit string) []string {
 
 func actsFor(p *policy.Policy, acc *policy.Account, unit string) bool {
 	return slices.ContainsFunc(acc.Grants, func(g domain.Grant) bool { return domain.ActsFor(p, policy.Caller{}.Actor(g), unit) })
-}
-
-// tasksCalledTo returns the response of a call-out, and the open tasks that the caller's card shows and their answer signs for.
-// Those are the tasks that their team's unit had when they were called. The desk is no team, and people chosen by hand have no unit.
-func (b *Callouts) tasksCalledTo(c policy.Caller, r *domain.Record) (lookup.Found, []domain.ResponseTask, error) {
-	m := muster.Of(r)
-	own := m.Person(c.User.String())
-	if own == nil || c.Away || !forTasks(r) {
-		return lookup.Found{}, nil, nil
-	}
-	f, err := b.app.Views.For(c).Read(muster.About(r))
-	if errors.Is(err, errs.ErrNotFound) {
-		return f, nil, nil
-	}
-	if err != nil || f.Sight < domain.SightText || b.integrations.Done(f.Record) {
-		return f, nil, err
-	}
-	return f, slices.DeleteFunc(domain.ResponseTasks(f.Record), func(t domain.ResponseTask) bool {
-		calledFor := func(team muster.Team) bool {
-			return slices.Contains(t.Units, team.Unit) && slices.Contains(team.People, own)
-		}
-		return t.Done > 0 || domain.AskedSince(f.Record, t) > own.Called || !slices.ContainsFunc(m.Teams, calledFor) ||
-			!t.For(b.app.Node.Policy(), c.Actors()...)
-	}), nil
-}
-
-// sign says of the tasks to which a person was called what they answered.
-func (b *Callouts) sign(ctx context.Context, c policy.Caller, r *domain.Record, answer string, at int64) (failed error) {
-	response, tasks, err := b.tasksCalledTo(c, r)
-	if err != nil || answer == muster.Cannot {
-		return err
-	}
-	steps := []string{domain.StepSignTask}
-	if answer == muster.There {
-		steps = append(steps, domain.StepOnSite)
-	}
-	for _, t := range tasks {
-		for _, step := range steps {
-			if slices.ContainsFunc(response.Record.Appended, func(e domain.Entry) bool {
-				return e.Step == step && e.Actor.User == c.User && e.Inputs["item"] == int64(t.N)
-			}) {
-				continue
-			}
-			c.Key = "" // what stands is not said again
-			in := matter.Input{Inputs: map[string]any{"item": int64(t.N), "start": cmp.Or(at, b.integrations.Now().UnixMilli())}}
-			_, err := b.app.Commands.Step(ctx, c, response.Record.ID, step, "", in)
-			failed = errors.Join(failed, err)
-		}
-	}
-	return failed
 }

@@ -45,7 +45,7 @@ func roundID(alarm *domain.Record, n int) envelope.RecordID {
 // rankOf returns the rank of a call-out. about may be nil.
 func (b *Callouts) rankOf(r, about *domain.Record) (rank, error) {
 	switch {
-	case r.Open["drill"] == true:
+	case muster.IsDrill(r):
 		return rankDrill, nil
 	case !isRound(r, about):
 		return rankPeople, nil

@@ -9,6 +9,7 @@ import (
 
 	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/node/domain"
+	"github.com/fengqiao/fengqiao/node/internal/core/policy"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
 	"github.com/fengqiao/fengqiao/node/internal/core/view"
 	"github.com/fengqiao/fengqiao/node/internal/model/incident"
@@ -25,7 +26,7 @@ var callableRegisters = []string{kindExpert, "force", "association", "volunteer"
 // CallableEntry is an entry of a register that can be called out.
 type CallableEntry struct {
 	Callable
-	State    string `json:"state" enum:"free,called,coming,there"` // in the call-outs that run
+	State    string `json:"state" enum:"free,called,coming,there"` // in the emergencies that run
 	Proposed string `json:"proposed,omitempty"`                    // why an expert fits the emergency
 	Lapsed   bool   `json:"lapsed,omitempty"`                      // an expert's term has ended
 }
@@ -64,7 +65,7 @@ func (b *Callouts) contact(g Gateway, id string) (Callable, error) {
 // callableEntries returns a tenant's entries in use. Experts for the emergency's plan stand first.
 func (b *Callouts) callableEntries(v *view.Viewer, g Gateway, tenant, plan string) ([]CallableEntry, error) {
 	out := []CallableEntry{}
-	states, err := b.statesOf(tenant)
+	states, err := b.statesOf(v.Caller, tenant)
 	today := b.integrations.Now().Format(time.DateOnly)
 	for _, kind := range callableRegisters {
 		err = errors.Join(err, b.app.Records.Each(records.KeyOf("s", tenant, kind, "active"), 0, math.MaxInt64, func(r *domain.Record) error {
@@ -95,18 +96,18 @@ func (b *Callouts) callableEntries(v *view.Viewer, g Gateway, tenant, plan strin
 }
 
 // statesOf returns how far everybody has got who is called now. Who cannot come is free again.
-func (b *Callouts) statesOf(tenant string) (map[string]string, error) {
-	running, err := incident.Of(b.app).CallOuts(tenant)
-	states, order := map[string]string{}, []string{"", "called", muster.Coming, muster.There}
-	for _, r := range running {
-		for _, p := range muster.Of(r).People {
-			state := cmp.Or(p.Answer, "called")
-			if (p.Called > 0 || p.Answer != "") && slices.Index(order, state) > slices.Index(order, states[p.ID]) {
-				states[p.ID] = state
-			}
+func (b *Callouts) statesOf(c policy.Caller, tenant string) (map[string]string, error) {
+	roll, err := b.situationRoll(c, tenant)
+	if err != nil {
+		return nil, err
+	}
+	states := map[string]string{}
+	for _, s := range roll.States() {
+		if s.Answer != muster.Cannot && (s.Answer != "" || s.Awaiting != nil) {
+			states[s.ID] = cmp.Or(s.Answer, "called")
 		}
 	}
-	return states, err
+	return states, nil
 }
 
 // mayCall reports whether every ID is a colleague or a register entry of the tenant.

@@ -70,7 +70,7 @@ func (b *Callouts) tellGroup(ctx context.Context, s *standing) (posted bool, err
 	var mentions []string
 	post.People = nil
 	for place, p := range muster.Of(r).People {
-		if !p.Awaited() || s.Person(p.ID) == nil || now.UnixMilli()-max(p.Called, post.At) > stale.Milliseconds() ||
+		if own := s.Person(p.ID); own == nil || !own.Awaited() || now.UnixMilli()-max(p.Called, post.At) > stale.Milliseconds() ||
 			len(post.People) == mostInPost || slices.ContainsFunc(told, func(d delivery) bool { return slices.Contains(d.People, place) }) {
 			continue
 		}

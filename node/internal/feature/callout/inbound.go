@@ -23,6 +23,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/core/view"
 	"github.com/fengqiao/fengqiao/node/internal/lib/danger"
 	"github.com/fengqiao/fengqiao/node/internal/lib/seal"
+	"github.com/fengqiao/fengqiao/node/internal/model/incident"
 	"github.com/fengqiao/fengqiao/node/internal/model/integration"
 	"github.com/fengqiao/fengqiao/node/internal/model/muster"
 )
@@ -141,7 +142,11 @@ func (b *Callouts) repliers(ctx context.Context, in incoming, named envelope.Rec
 		if r.State != "active" && (len(found) > 0 || isOld) {
 			break
 		}
-		for _, p := range muster.Of(r).People {
+		roll, unread := incident.Of(b.app).RollOf(r)
+		if unread != nil { // The reply is kept all the same.
+			roll, err = &muster.Roll{}, cmp.Or(err, unread)
+		}
+		for _, p := range roll.Muster(r).People {
 			who, unread := b.contact(Gateway{}, p.ID)
 			if err = cmp.Or(err, unread); p.Called != 0 && samePhone(who.Phone, in.phone) {
 				about, unread := b.integrations.Find(muster.About(r))

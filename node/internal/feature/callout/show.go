@@ -16,16 +16,6 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/model/muster"
 )
 
-// CalloutList has the newest first.
-type CalloutList struct {
-	Items []Callout `json:"items"`
-	// People has everybody who was called by a running call-out once, with the answer that holds. Drills are left out.
-	People []Called `json:"people"`
-	Waits  bool     `json:"waits,omitempty"` // for the newer rules: until they are in force nobody is called
-	// Strays are the replies of the last seven days that belong to no call-out.
-	Strays []ReplyText `json:"strays,omitempty"`
-}
-
 // CalloutHead is what everybody who is called reads.
 type CalloutHead struct {
 	ID      string `json:"id"`
@@ -37,15 +27,21 @@ type CalloutHead struct {
 	Drill   bool   `json:"drill,omitempty"`
 }
 
-// Callout is one as the desk sees it.
-type Callout struct {
+// CalloutProgress is how far a call-out has got.
+type CalloutProgress struct {
 	CalloutHead
-	Running bool        `json:"running"`
-	Turnout api.Turnout `json:"turnout"`
-	Lacking []string    `json:"lacking"` // units with too few coming and nobody left to call; "" for people chosen by hand
-	People  []Called    `json:"people"`
+	Running bool     `json:"running"`
+	Lacking []string `json:"lacking"`        // units with too few coming and nobody left to call; "" for people chosen by hand
+	Next    []string `json:"next,omitempty"` // the names of those whose turn has not come
 	// Wordless says that somebody needs the title, and that a template or a restricted matter keeps it out of their message.
 	Wordless bool `json:"wordless,omitempty"`
+}
+
+// Callout is one with the answers that hold for it.
+type Callout struct {
+	CalloutProgress
+	Turnout api.Turnout `json:"turnout"`
+	People  []Called    `json:"people"`
 }
 
 // Callable is a colleague and the ways to them.
@@ -103,22 +99,6 @@ type CallableList struct {
 	Entries []CallableEntry `json:"entries"`
 	// Wordless says that a template or a restricted matter keeps the desk's words out of their messages.
 	Wordless bool `json:"wordless,omitempty"`
-}
-
-// OwnCallouts are those to which somebody is called.
-type OwnCallouts struct {
-	Items []OwnCallout `json:"items"`
-	Ways  []string     `json:"ways"` // by which they are reached while no page is open
-}
-
-// OwnCallout is one with their answer.
-type OwnCallout struct {
-	CalloutHead
-	Answer string `json:"answer,omitempty" enum:"coming,there,cannot"`
-	Phone  string `json:"phone,omitempty"` // of the desk
-	Task   bool   `json:"task,omitempty"`  // of a response, on whose page the rest is said
-	// Tasks are those for which their answer signs.
-	Tasks []string `json:"tasks,omitempty"`
 }
 
 const mostEnded = 20 // in a list, beside all that run
@@ -182,7 +162,7 @@ func (b *Callouts) callable(c *route.Call, _ route.None) (CallableList, error) {
 func (b *Callouts) head(c policy.Caller, r *domain.Record) (CalloutHead, error) {
 	v := b.app.Views.For(c)
 	def, _ := v.Policy.Definition(r.Definition)
-	out := CalloutHead{ID: r.ID.String(), Reason: v.FieldText(def, "type", r.Text("type")), At: r.CreatedAt, Drill: r.Open["drill"] == true,
+	out := CalloutHead{ID: r.ID.String(), Reason: v.FieldText(def, "type", r.Text("type")), At: r.CreatedAt, Drill: muster.IsDrill(r),
 		Village: v.Policy.Name(r.Text(domain.FieldVillage))}
 	if about, _, err := b.app.Records.Visible(v.Policy, c.Subject, muster.About(r)); err == nil {
 		out.Record = about.ID.String()
@@ -217,20 +197,31 @@ func (s *standing) called(p *muster.Person, now int64, lang string) Called {
 	return out
 }
 
-func (b *Callouts) show(c policy.Caller, r *domain.Record) (out Callout, err error) {
-	s, err := b.standingOf(r)
+func (b *Callouts) show(c policy.Caller, r *domain.Record) (Callout, error) {
+	roll, err := incident.Of(b.app).RollOf(r)
+	if err != nil {
+		return Callout{}, err
+	}
+	return b.showIn(c, roll, r)
+}
+
+func (b *Callouts) showIn(c policy.Caller, roll *muster.Roll, r *domain.Record) (out Callout, err error) {
+	s, err := b.standingIn(roll, r)
 	if err != nil {
 		return out, err
 	}
 	now, v := b.integrations.Now().UnixMilli(), b.app.Views.For(c)
-	out = Callout{Running: r.State == "active", Turnout: api.Turnout(muster.Count(s.People)), Lacking: []string{}, People: []Called{}}
+	out = Callout{Turnout: api.Turnout(muster.Count(s.People)), People: []Called{}}
+	out.Running, out.Lacking = r.State == "active", []string{}
 	wordless := out.Running && (!s.gateway.carriesText() || b.keepsWords(s.about))
 	for _, p := range s.People {
 		one := s.called(p, now, c.Lang)
 		if one.Replies, err = repliesOf(v, r, p); err != nil {
 			return out, err
 		}
-		out.People = append(out.People, one)
+		if out.People = append(out.People, one); out.Running && p.Called == 0 && p.Answer == "" {
+			out.Next = append(out.Next, one.Name)
+		}
 		out.Wordless = out.Wordless || wordless && len(p.Ways) > 0 && s.needsWords(b.hasLogin(p.ID))
 	}
 	for _, team := range s.Spent(now) {
@@ -238,44 +229,6 @@ func (b *Callouts) show(c policy.Caller, r *domain.Record) (out Callout, err err
 	}
 	out.CalloutHead, err = b.head(c, r)
 	return out, err
-}
-
-func (b *Callouts) list(c *route.Call, _ route.None) (CalloutList, error) {
-	p := b.app.Node.Policy()
-	_, _, known := p.Kind(muster.Kind)
-	out := CalloutList{Items: []Callout{}, Waits: !known}
-	all, err := b.latest(c.Context, p.TenantOfCaller(c.Caller), c.Query("record"))
-	for _, r := range all {
-		one, failed := b.show(c.Caller, r)
-		out.Items, err = append(out.Items, one), cmp.Or(err, failed)
-	}
-	slices.SortFunc(out.Items, func(x, y Callout) int { return cmp.Compare(y.At, x.At) })
-	out.People = eachOnce(out.Items, slices.DeleteFunc(all, func(r *domain.Record) bool { return r.State != "active" }))
-	if err == nil && c.Query("record") == "" {
-		out.Strays, err = b.strays(c.Caller, p.TenantOfCaller(c.Caller))
-	}
-	return out, err
-}
-
-// eachOnce picks for each person the newest of their rows that has the answer which holds.
-func eachOnce(shown []Callout, running []*domain.Record) []Called {
-	rows := map[string][]Called{}
-	for _, c := range shown {
-		for _, p := range c.People {
-			if c.Running && !c.Drill && (p.CalledAt > 0 || p.Answer != "") {
-				rows[p.ID] = append(rows[p.ID], p)
-			}
-		}
-	}
-	out := []Called{}
-	for _, p := range muster.Called(running) {
-		if at := slices.IndexFunc(rows[p.ID], func(row Called) bool { return row.Answer == p.Answer }); at >= 0 {
-			row := rows[p.ID][at]
-			row.Telephone = slices.ContainsFunc(rows[p.ID], func(row Called) bool { return row.Telephone })
-			out = append(out, row)
-		}
-	}
-	return out
 }
 
 // latest are all that run and those that ended last: for one matter, or for any. A call-out's own ID finds that one.
@@ -310,36 +263,4 @@ func (b *Callouts) began(about string) (int64, error) {
 		return 0, err
 	}
 	return r.CreatedAt, err
-}
-
-func (b *Callouts) mine(c *route.Call, _ route.None) (OwnCallouts, error) {
-	p, me := b.app.Node.Policy(), c.Caller.User.String()
-	tenant := p.TenantOfCaller(c.Caller)
-	g, err := b.gateway(tenant)
-	out := OwnCallouts{Items: []OwnCallout{}, Ways: slices.DeleteFunc(b.describe(g, me).Ways, func(w string) bool { return w == muster.Page })}
-	if err = cmp.Or(err, b.app.Records.Refresh()); err != nil {
-		return out, err
-	}
-	running, err := incident.Of(b.app).CallOuts(tenant)
-	for _, r := range slices.Backward(running) {
-		if own := muster.Of(r).Person(me); own != nil && (own.Called > 0 || own.Answer != "") {
-			card, failed := b.card(c.Caller, r, own)
-			out.Items, err = append(out.Items, card), cmp.Or(err, failed)
-		}
-	}
-	return out, err
-}
-
-// card is what the page of somebody who is called shows.
-func (b *Callouts) card(c policy.Caller, r *domain.Record, own *muster.Person) (out OwnCallout, err error) {
-	out = OwnCallout{Answer: own.Answer, Phone: b.app.Node.Policy().Phone(r.Custodian), Task: forTasks(r)}
-	if out.CalloutHead, err = b.head(c, r); err != nil {
-		return out, err
-	}
-	response, tasks, err := b.tasksCalledTo(c, r)
-	if err != nil {
-		return out, err
-	}
-	out.Tasks, err = incident.For(b.app, b.app.Views.For(c)).TaskTexts(response, tasks)
-	return out, err
 }

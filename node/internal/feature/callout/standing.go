@@ -5,6 +5,7 @@ import (
 
 	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/node/domain"
+	"github.com/fengqiao/fengqiao/node/internal/model/incident"
 	"github.com/fengqiao/fengqiao/node/internal/model/muster"
 )
 
@@ -21,8 +22,16 @@ type standing struct {
 
 func (s *standing) key(who, way string) string { return s.record.ID.String() + "/" + who + "/" + way }
 
-func (b *Callouts) standingOf(r *domain.Record) (s *standing, err error) {
-	s = &standing{Muster: muster.Of(r), record: r, contacts: map[string]Callable{}, last: map[string]delivery{}}
+func (b *Callouts) standingOf(r *domain.Record) (*standing, error) {
+	roll, err := incident.Of(b.app).RollOf(r)
+	if err != nil {
+		return nil, err
+	}
+	return b.standingIn(roll, r)
+}
+
+func (b *Callouts) standingIn(roll *muster.Roll, r *domain.Record) (s *standing, err error) {
+	s = &standing{Muster: roll.Muster(r), record: r, contacts: map[string]Callable{}, last: map[string]delivery{}}
 	if s.gateway, err = b.gateway(r.Custodian); err != nil {
 		return nil, err
 	}

@@ -76,9 +76,13 @@ func (f evacuations) alarmsOf(response *domain.Record) (due []matter.Alarm, fail
 			}
 		}
 	}
+	roll, err := incident.Of(f.app).RollOf(response)
+	if err != nil {
+		return due, errors.Join(failed, err)
+	}
 	calls, err := f.callsOf(e.Lists)
 	for _, call := range calls {
-		if call != nil && call.State == "active" && response.State == "active" && f.callState(call) == "unanswered" {
+		if call != nil && call.State == "active" && response.State == "active" && f.callState(roll, call) == "unanswered" {
 			add(reasonSilent, 1, call, "")
 		}
 	}

@@ -102,7 +102,7 @@ func (f evacuations) follow(ctx context.Context) (failed error) {
 			}
 			counted[response.ID] = true
 			e, err := incident.Of(f.app).Evacuation(response, incident.Latest)
-			return errors.Join(err, f.answerByTicks(ctx, e.Lists), f.ring(ctx, response), f.count(ctx, response, e.Counts),
+			return errors.Join(err, f.answerByTicks(ctx, response, e.Lists), f.ring(ctx, response), f.count(ctx, response, e.Counts),
 				f.supplement(ctx, response, e.Incomplete))
 		}))
 	}

@@ -157,11 +157,15 @@ func (f evacuations) showAll(c policy.Caller, response *domain.Record) (Evacuati
 	if !f.oversees(c, response.Custodian) {
 		return out, nil
 	}
+	roll, err := incident.Of(f.app).RollOf(response)
+	if err != nil {
+		return out, err
+	}
 	e, err := incident.Of(f.app).Evacuation(response, incident.Latest)
 	calls, unread := f.callsOf(e.Lists)
 	err = errors.Join(err, unread)
 	for _, village := range slices.SortedFunc(maps.Keys(calls), p.Compare) {
-		out.Calls = append(out.Calls, f.showCall(c, response.Custodian, village, calls[village]))
+		out.Calls = append(out.Calls, f.showCall(c, roll, response.Custodian, village, calls[village]))
 	}
 	byVillage := func(x, y incident.List) int {
 		return p.Compare(x.Text(domain.FieldVillage), y.Text(domain.FieldVillage))
@@ -261,6 +265,12 @@ func (f evacuations) tick(c *route.Call, id envelope.RecordID, in HouseholdTick)
 		return route.None{}, err
 	}
 	declared, reserved := household.Inputs(in.Line, seen)
-	_, err = f.app.Commands.StepWith(c.Context, box, id, household.StepTick, "", matter.Input{Inputs: declared}, reserved)
-	return route.None{}, err
+	if _, err = f.app.Commands.StepWith(c.Context, box, id, household.StepTick, "", matter.Input{Inputs: declared}, reserved); err != nil {
+		return route.None{}, err
+	}
+	// The tick is stored, so the phone must not hear that it failed. The next one signs again.
+	if err := f.signByTick(c, list, response, cmp.Or(seen.At, f.now())); err != nil {
+		f.app.Log.Error("a tick could not sign for its task", "error", err)
+	}
+	return route.None{}, nil
 }

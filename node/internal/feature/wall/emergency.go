@@ -13,7 +13,6 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/core/marks"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
 	"github.com/fengqiao/fengqiao/node/internal/model/incident"
-	"github.com/fengqiao/fengqiao/node/internal/model/muster"
 	"github.com/fengqiao/fengqiao/node/internal/model/rounds"
 )
 
@@ -33,30 +32,38 @@ func (v *wallView) wallEmergencies(w *api.WallSnapshot, alarms []*domain.Record)
 	responses := now.Responses()
 	for _, f := range now.Running {
 		switch {
-		case len(w.Running) == WallRows:
-		case f.Def.ID == records.KindIncident:
+		case len(w.Running) >= WallRows && (f.Def.ID != records.KindIncident || f.Record != responses[0].Record):
+		case f.Def.ID == records.KindIncident: // The newest has a row however many cries come before it.
 			w.Running = append(w.Running, v.runningResponse(f))
-		case responseTo(responses, f.Record.ID) == nil:
+		case responseTo(responses, f.Record.ID) == nil || now.Cried(f.Record.ID):
 			w.Running = append(w.Running, v.runningEvent(f.Def, f.Record))
 		}
 	}
+	if w.Incident, err = v.foremost(now, alarms); err != nil {
+		return err
+	}
+	return v.nameCries(w, now)
+}
+
+// foremost returns the emergency that is shown whole, or nil.
+func (v *wallView) foremost(now incident.Situation, alarms []*domain.Record) (*api.WallIncident, error) {
+	responses := now.Responses()
 	for _, alarm := range alarms {
 		if alarm.Int("level") != 1 || alarm.State != "raised" && len(responses) > 0 {
 			continue
 		}
 		r, def, err := v.sourceOf(alarm)
 		if err != nil {
-			return err
+			return nil, err
 		}
-		if r != nil && records.IsOpen(def, r) {
-			w.Incident, err = v.incidentOf(def, r, responseTo(responses, r.ID))
-			return err
+		if r != nil && (records.IsOpen(def, r) || now.Cried(r.ID)) {
+			return v.incidentOf(def, r, responseTo(responses, r.ID))
 		}
 	}
-	if len(responses) > 0 {
-		w.Incident, err = v.incidentOf(responses[0].Def, responses[0].Record, &responses[0])
+	if len(responses) == 0 {
+		return nil, nil
 	}
-	return err
+	return v.incidentOf(responses[0].Def, responses[0].Record, &responses[0])
 }
 
 // sight is the incident.Sight of a wall.
@@ -124,7 +131,7 @@ func (v *wallView) incidentOf(def *domain.Definition, r *domain.Record, response
 			)
 		}
 	}
-	if err := errors.Join(v.addScene(out, r), v.addTurnout(out, r, response)); err != nil || response == nil {
+	if err := errors.Join(v.addScene(out, r), v.addTurnout(out, r)); err != nil || response == nil {
 		return out, err
 	}
 	of := response.Record
@@ -158,16 +165,15 @@ func (v *wallView) incidentOf(def *domain.Definition, r *domain.Record, response
 }
 
 // addTurnout counts those who were called out to a matter or its response.
-func (v *wallView) addTurnout(out *api.WallIncident, r *domain.Record, response *lookup.Found) error {
-	running, err := incident.Of(v.app).CallOuts(r.Custodian)
-	people := muster.Called(slices.DeleteFunc(running, func(c *domain.Record) bool {
-		return muster.About(c) != r.ID && (response == nil || responseTo([]lookup.Found{*response}, muster.About(c)) == nil)
-	}))
-	if len(people) > 0 {
-		counted := api.Turnout(muster.Count(people))
+func (v *wallView) addTurnout(out *api.WallIncident, r *domain.Record) error {
+	roll, err := incident.Of(v.app).RollOf(r)
+	if err != nil {
+		return err
+	}
+	if counted := api.Turnout(roll.Turnout()); counted != (api.Turnout{}) {
 		out.Turnout = &counted
 	}
-	return err
+	return nil
 }
 
 func (v *wallView) wallTask(of *domain.Record, t domain.ResponseTask) (api.WallTask, error) {

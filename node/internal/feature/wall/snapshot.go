@@ -568,7 +568,7 @@ func (v *wallView) wallAlarms(w *api.WallSnapshot) error {
 			return err
 		}
 		if a.Call = view.CallOver(r, second); a.Call != nil {
-			a.Call.ID, a.Call.Phone, a.Call.Name = "", "", domain.MaskValue(domain.MaskName, a.Call.Name)
+			a.Call.ID, a.Call.Phone, a.Call.Name = "", "", v.named(a.Call.Name)
 		}
 		w.Alarms = append(w.Alarms, a)
 	}
@@ -610,7 +610,13 @@ func (v *viewer) wallAlarm(alarm *domain.Record) (api.WallAlarm, error) {
 		return a, err
 	}
 	if r != nil {
-		a.TypeText = v.view.FieldText(def, def.Search.Type, r.Text(def.Search.Type))
+		switch records.AlarmRank(alarm) {
+		case records.RankCry: // Its title says so.
+		case records.RankLifeAtRisk:
+			a.TypeText = v.cryTitle()
+		default:
+			a.TypeText = v.view.FieldText(def, def.Search.Type, r.Text(def.Search.Type))
+		}
 		a.Village = cmp.Or(a.Village, r.Text(domain.FieldVillage))
 	}
 	if a.Village != "" {
@@ -665,7 +671,7 @@ func withhold(w *api.WallSnapshot) {
 	// An emergency is for the desk, which has a bell of its own.
 	w.Running, w.Alarms, w.AlarmsRaised, w.AlarmsTaken = []api.WallRunning{}, []api.WallAlarm{}, 0, 0
 	w.Situation = nil
-	w.Live = slices.DeleteFunc(slices.Clone(w.Live), func(e api.WallEvent) bool { return e.Urgency == records.UrgencyEmergency })
+	w.Live = slices.DeleteFunc(slices.Clone(w.Live), func(e api.WallEvent) bool { return e.Urgency == records.UrgencyEmergency || e.Cry })
 	w.Sections = slices.DeleteFunc(slices.Clone(w.Sections), func(s api.WallSection) bool { return s.Kind == records.KindIncident })
 	for i := range w.Sections {
 		s := &w.Sections[i]

@@ -48,8 +48,8 @@ func Register(a *app.App, reg *app.Registry) {
 		out.Underway, err = For(a, v).underway(f)
 		return err
 	})
-	// A store that names no version has 1, so 2 makes it derive this index.
-	reg.Index(ledger.Lists{Part: "situation", Version: 2, Of: indexPressing, Feeds: isPressing})
+	reg.Index(ledger.Lists{Part: "situation", Version: 3, Of: indexSituation,
+		Feeds: func(r *domain.Record) bool { return isPressing(r) || tellsOfDanger(r) }})
 	reg.CatalogueSection(b.addPlans)
 	reg.Kind(records.KindIncident, view.KindRules{IsTurn: func(v *view.Viewer, r *domain.Record) bool {
 		return v.Policy.Runs(v.Caller, r.Custodian) || For(a, v).hasTask(r)
@@ -87,9 +87,15 @@ func (v *Viewer) fillRow(f lookup.Found, row *api.RecordRow) (err error) {
 }
 
 // ResponsesTo returns the running responses at this box that began with an event.
-func (b Model) ResponsesTo(event *domain.Record) (responses []*domain.Record, err error) {
+func (b Model) ResponsesTo(event *domain.Record) ([]*domain.Record, error) {
+	responses, err := b.linkedTo(event)
+	return slices.DeleteFunc(responses, func(r *domain.Record) bool { return !b.app.Node.HoldsSeat(r.Custodian) }), err
+}
+
+// linkedTo returns the running responses that name a matter.
+func (b Model) linkedTo(event *domain.Record) (responses []*domain.Record, err error) {
 	err = b.app.Records.Each(records.KeyOf("ko", records.KindIncident), 0, math.MaxInt64, func(r *domain.Record) error {
-		if b.app.Node.HoldsSeat(r.Custodian) && slices.ContainsFunc(r.Links, func(l domain.Link) bool { return l.Record == event.ID }) {
+		if slices.ContainsFunc(r.Links, func(l domain.Link) bool { return l.Record == event.ID }) {
 			responses = append(responses, r)
 		}
 		return nil

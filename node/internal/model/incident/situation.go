@@ -35,9 +35,12 @@ func isPressing(r *domain.Record) bool {
 	return records.IsEmergency(r) || r.Text(records.FieldUrgency) == "urgent"
 }
 
-func indexPressing(d *ledger.Deriver, _ *policy.Policy, _ string) {
+func indexSituation(d *ledger.Deriver, _ *policy.Policy, _ string) {
 	if d.Open && policy.IsMatter(d.Def) && isPressing(d.R) {
 		d.Key(records.KeyOf(pressingIndex, d.R.Custodian), d.R.CreatedAt)
+	}
+	if tellsOfDanger(d.R) && d.R.Has("source") {
+		d.Key(records.KeyOf(criesIndex, d.R.Text("source")), d.R.CreatedAt)
 	}
 }
 

@@ -5,10 +5,8 @@ import (
 	"strings"
 
 	"github.com/fengqiao/fengqiao/node/api"
-	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
 	"github.com/fengqiao/fengqiao/node/internal/core/released"
-	"github.com/fengqiao/fengqiao/node/internal/model/muster"
 )
 
 // Summary counts a situation. Restricted matters are counted apart, so all other numbers are the same on every screen.
@@ -37,15 +35,15 @@ func (v *Viewer) Summary(s Situation) (out api.SituationSummary, err error) {
 	}
 	cover := v.view.Cover(tenants, v.view.Now)
 	out.Unheard = append(cover.Silent, cover.Missing...)
-	var callOuts []*domain.Record
+	var codes []string
 	for _, tenant := range tenants {
-		running, err := Of(v.app).CallOuts(tenant.Code)
-		if err != nil {
-			return out, err
-		}
-		callOuts = append(callOuts, running...)
+		codes = append(codes, tenant.Code)
 	}
-	out.Turnout = api.Turnout(muster.Count(muster.Called(callOuts)))
+	roll, err := v.Roll(s, codes...)
+	if err != nil {
+		return out, err
+	}
+	out.Turnout = api.Turnout(roll.Turnout())
 	out.Alarms, err = v.view.RaisedAlarms(s.tenant)
 	out.Lines = v.summaryLines(out)
 	return out, err

@@ -61,20 +61,31 @@ type Person struct {
 	Replies  []domain.Entry // whose notes hold what they wrote back
 	Ways     []string       // to their telephone; Of leaves this empty
 
-	LastAnswered int64
+	unit   string // of their first team
+	listed int64  // when they were put on the call-out
+	said   []said
 }
 
-// Of reads a record.
+type said struct {
+	answer string
+	at     int64
+}
+
+// IsDrill reports whether a call-out is one.
+func IsDrill(r *domain.Record) bool { return r.Open["drill"] == true }
+
+// Of reads a record alone. A Roll adds what its people answered to other call-outs.
 func Of(r *domain.Record) *Muster {
 	m := &Muster{Wait: time.Duration(r.Int("minutes")) * time.Minute}
 	for _, n := range r.Items("teams") {
 		at := "teams/" + strconv.Itoa(n) + "/"
 		team := Team{Unit: r.Text(at + "unit"), Needed: int(r.Int(at + "needed"))}
+		listed := r.CreatedAt
 		if i := slices.IndexFunc(r.Steps, func(e domain.Entry) bool { return slices.Contains(e.Changed, at+"people") }); i >= 0 {
-			team.Added = r.Steps[i].Op
+			team.Added, listed = r.Steps[i].Op, r.Steps[i].At
 		}
 		for _, id := range r.List(at + "people") {
-			team.People = append(team.People, m.person(id))
+			team.People = append(team.People, m.person(id, team.Unit, listed))
 		}
 		m.Teams = append(m.Teams, team)
 	}
@@ -82,7 +93,7 @@ func Of(r *domain.Record) *Muster {
 	slices.SortStableFunc(entries, func(a, b domain.Entry) int { return cmp.Compare(records.Happened(a), records.Happened(b)) })
 	for _, e := range entries {
 		if who := records.Text(e.Inputs["who"]); who != "" {
-			m.person(who).take(e)
+			m.person(who, "", r.CreatedAt).take(e)
 		}
 	}
 	return m
@@ -96,11 +107,11 @@ func (m *Muster) Person(id string) *Person {
 	return nil
 }
 
-func (m *Muster) person(id string) *Person {
+func (m *Muster) person(id, unit string, listed int64) *Person {
 	if p := m.Person(id); p != nil {
 		return p
 	}
-	m.People = append(m.People, &Person{ID: id})
+	m.People = append(m.People, &Person{ID: id, unit: unit, listed: listed})
 	return m.People[len(m.People)-1]
 }
 
@@ -124,10 +135,10 @@ func (p *Person) take(e domain.Entry) {
 		return
 	}
 	first(&p.Answered)
-	p.LastAnswered = at
 	if p.Answer = records.Text(e.Inputs["answer"]); p.Answer == There {
 		first(&p.Arrived)
 	}
+	p.said = append(p.said, said{p.Answer, at})
 }
 
 // counts: who was called does until their time is over or they say no.
@@ -172,18 +183,24 @@ type Turnout struct{ Coming, There, Cannot, Silent int64 }
 // Count gives that of some people.
 func Count(people []*Person) (t Turnout) {
 	for _, p := range people {
-		switch {
-		case p.Answer == Coming:
-			t.Coming++
-		case p.Answer == There:
-			t.There++
-		case p.Answer == Cannot:
-			t.Cannot++
-		case p.Called > 0:
-			t.Silent++
+		if p.Answer != "" || p.Called > 0 {
+			t.add(p.Answer)
 		}
 	}
 	return t
+}
+
+func (t *Turnout) add(answer string) {
+	switch answer {
+	case Coming:
+		t.Coming++
+	case There:
+		t.There++
+	case Cannot:
+		t.Cannot++
+	default:
+		t.Silent++
+	}
 }
 
 // About is the matter of a call-out, zero for one without.

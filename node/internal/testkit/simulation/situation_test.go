@@ -24,6 +24,7 @@ func (w *world) screensAgree() {
 		for _, p := range w.staff(b) {
 			if !p.inUnit() && !policy.IsClosed(b.Ledger.Policy.Load(), b.code) && oneOf(p.role, domain.RoleDutyOfficer, domain.RoleLeader) {
 				w.deskAgrees(p, *wall.Situation)
+				w.peopleAgree(p, wall.Situation.Turnout)
 			}
 		}
 		if b.name == "C" {
@@ -42,11 +43,12 @@ func (w *world) screensAgree() {
 	}
 }
 
-// fits reports whether shown counts are those of the stored records. A cry may be on a matter that is no emergency.
+// fits reports whether shown counts are those of the stored records. A cry may be on a matter that is no emergency,
+// and people stay after their call-out has ended.
 func fits(shown, stored api.SituationSummary) bool {
 	people := shown.Turnout.There + shown.Turnout.Coming + shown.Turnout.Cannot + shown.Turnout.Silent
 	return shown.Responses == stored.Responses && shown.Tasks.All == stored.Tasks.All && shown.Tasks.Done == stored.Tasks.Done &&
-		people == stored.Turnout.Silent && shown.Emergencies >= stored.Emergencies && shown.Emergencies-shown.Cries <= stored.Emergencies
+		people >= stored.Turnout.Silent && shown.Emergencies >= stored.Emergencies && shown.Emergencies-shown.Cries <= stored.Emergencies
 }
 
 func (w *world) deskAgrees(p *person, wall api.SituationSummary) {

@@ -6,6 +6,7 @@ import type { Schemas } from '../../shared/behind'
 import ModalDialog from '../../kit/ModalDialog.vue'
 import LoadState from '../../kit/LoadState.vue'
 import { useResource, useTask } from '../../shared/resource'
+import { useVillages } from '../../shared/offline/position'
 import { useSession } from '../../shared/stores/session'
 import { t, type Key } from './words'
 
@@ -14,7 +15,9 @@ const emit = defineEmits<{ done: []; close: [] }>()
 const reasons = ['flood', 'missing', 'fire', 'other'] as const
 const form = reactive({
   title: '', reason: (props.flood ? 'flood' : 'other') as (typeof reasons)[number], people: [] as string[], needed: '', minutes: 3,
+  village: props.village ?? '',
 })
+const { villages } = useVillages()
 const { data, problem: unread, load } = useResource(() => api.get('/callouts/people', { query: { record: props.record } }))
 const me = useSession().session?.user.id
 const typed = ref('')
@@ -26,7 +29,7 @@ const rows = computed<Row[]>(() => {
   const entries = (data.value?.entries ?? []).filter(fits)
   return [...entries.filter((e) => e.proposed), ...shown.value, ...entries.filter((e) => !e.proposed)]
 })
-const near = computed(() => shown.value.filter((p) => props.village && p.unit.startsWith(props.village)))
+const near = computed(() => shown.value.filter((p) => form.village && p.unit.startsWith(form.village)))
 /** Whoever has no page reads the desk's words in their message. */
 const needsWords = computed(() =>
   [...data.value?.entries ?? [], ...data.value?.items.filter((p) => p.contact) ?? []].some((p) => form.people.includes(p.id)))
@@ -35,8 +38,8 @@ const key = newKey()
 const { busy, problem, run } = useTask()
 const send = () => run(async () => {
   if (!form.people.length) throw new Error(t('nobody'))
-  const { record, village, drill } = props
-  await api.post('/callouts', { body: { ...form, needed: Number(form.needed), record, village, drill }, key })
+  const { record, drill } = props
+  await api.post('/callouts', { body: { ...form, needed: Number(form.needed), record, drill }, key })
   emit('done')
 })
 </script>
@@ -49,7 +52,16 @@ const send = () => run(async () => {
           {{ t(`reason.${r}`) }}
         </button>
       </p>
-      <label class="field">{{ t('what') }} <input v-model="form.title" required maxlength="200"></label>
+      <div class="row">
+        <label class="field grow">{{ t('what') }} <input v-model="form.title" required maxlength="200"></label>
+        <label class="field">
+          {{ t('village') }}
+          <select v-model="form.village">
+            <option value="">{{ t('elsewhere') }}</option>
+            <option v-for="v in villages" :key="v.code" :value="v.code">{{ v.name }}</option>
+          </select>
+        </label>
+      </div>
       <p v-if="data && needsWords" :class="data.wordless ? 'note' : 'soft small'" role="status">
         {{ t(data.wordless ? 'wordless' : 'wordsLeave') }}
       </p>

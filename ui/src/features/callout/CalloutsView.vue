@@ -23,21 +23,21 @@ const calling = ref<'real' | 'drill'>()
 
 <template>
   <p v-if="data?.waits && !closed" class="card amber noprint" role="status">▲ {{ t('later') }}</p>
-  <div v-else-if="!closed || data?.items.length" class="pile">
+  <div v-else-if="!closed || data?.rolls.length" class="pile">
     <p v-if="!record" class="soft">{{ t('hint') }}</p>
     <p v-if="!closed" class="row noprint">
       <button type="button" class="btn" :class="{ main: !record }" @click="calling = 'real'">{{ t('begin') }}</button>
       <button v-if="!record" type="button" class="btn" @click="calling = 'drill'">{{ t('beginDrill') }}</button>
     </p>
     <LoadState v-if="!data && (problem || !record)" :problem="problem" @retry="load" />
-    <p v-else-if="!record && !data?.items.length" class="card soft">{{ t('none') }}</p>
+    <p v-else-if="!record && !data?.rolls.length" class="card soft">{{ t('none') }}</p>
     <section v-if="data?.strays" class="card pile strays" tabindex="0">
       <h2>{{ t('strays') }}</h2>
       <p v-for="(r, i) in data.strays" :key="i" class="wrap">
         <time class="soft">{{ dateTime(r.at) }}</time> <a class="num" :href="`tel:${r.phone}`">☎ {{ r.phone }}</a> {{ r.text }}
       </p>
     </section>
-    <CalloutCard v-for="c in data?.items" :key="c.id" :callout="c" @changed="load" />
+    <CalloutCard v-for="roll in data?.rolls" :key="roll.callouts[0].id" :roll="roll" :open="!!record && !closed" @changed="load" />
     <CalloutForm
       v-if="calling" :record="record" :village="village" :flood="flood" :drill="calling === 'drill'"
       @done="calling = undefined; load()" @close="calling = undefined"
