@@ -17,7 +17,7 @@ import (
 
 // OwnCallouts are those to which somebody is called.
 type OwnCallouts struct {
-	// Items has the newest running call to each place.
+	// Items has one running call to each place: the newest that waits for them, or else the newest.
 	Items []OwnCallout `json:"items"`
 	// States has their one state in each emergency, also when its call-outs have ended.
 	States []OwnCallout `json:"states"`
@@ -52,12 +52,8 @@ func (b *Callouts) mine(c *route.Call, _ route.None) (OwnCallouts, error) {
 		*to, err = append(*to, card), cmp.Or(err, failed)
 	}
 	for _, roll := range rolls {
-		var places []muster.Place
-		for _, call := range slices.Backward(roll.Calls(me)) {
-			if call.Runs() && (call.Called > 0 || call.Answer != "") && !slices.Contains(places, call.Place) {
-				places = append(places, call.Place)
-				add(&out.Items, roll, call, roll.Answered(call).Answer)
-			}
+		for _, call := range roll.Foremost(me) {
+			add(&out.Items, roll, call, roll.Answered(call).Answer)
 		}
 		if state, called := roll.State(me); called {
 			add(&out.States, roll, state.Call, state.Answer)
@@ -98,7 +94,7 @@ func (b *Callouts) card(c policy.Caller, roll *muster.Roll, call *muster.Call) (
 	}
 	out.Village = p.Name(call.Village)
 	for _, earlier := range roll.Calls(call.ID) {
-		if held := roll.Answered(earlier); earlier == call || !call.Covers(earlier) || !earlier.Runs() || !held.Awaited() {
+		if earlier == call || !call.Covers(earlier) || !earlier.Runs() || !roll.Answered(earlier).Awaited() {
 			continue
 		}
 		head, err := b.head(c, earlier.CallOut)

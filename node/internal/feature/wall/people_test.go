@@ -48,6 +48,7 @@ func newFlood(t *testing.T) *flood {
 func (f *flood) did(format string, values ...any) {
 	f.story = append(f.story, fmt.Sprintf(format, values...))
 	f.Advance(10 * time.Second)
+	f.Time.Add(time.Second) // The next step comes after what the box has done.
 }
 
 func (f *flood) fail(format string, values ...any) {
@@ -212,6 +213,7 @@ func TestANewCallNeedsItsOwnAnswer(t *testing.T) {
 	f.expect("station", "there")
 }
 
+//test:long
 func TestAllScreensAgreeAboutEachPerson(t *testing.T) {
 	t.Parallel()
 	for night := range scale.Pick(4, 40) {

@@ -120,7 +120,7 @@ func latest(answers []State) (held State) {
 }
 
 // Answered returns a call's person with the answer that holds for it. What they said elsewhere after its end changes nothing.
-func (l *Roll) Answered(c *Call) Person {
+func (l *Roll) Answered(c *Call) *Person {
 	end := int64(math.MaxInt64)
 	if !c.Runs() {
 		end = records.LastStep(c.CallOut, "end").At
@@ -132,7 +132,7 @@ func (l *Roll) Answered(c *Call) Person {
 		held := latest(all)
 		p.Answer, p.Answered, p.Arrived = held.Answer, all[first].At, cmp.Or(p.Arrived, held.Arrived)
 	}
-	return p
+	return &p
 }
 
 // Muster reads a call-out as Of does, with the answers that hold for it.
@@ -152,7 +152,7 @@ func (l *Roll) State(person string) (State, bool) {
 	said := latest(l.answers(person, func(*Call, int64) bool { return true }))
 	state := said
 	for _, c := range l.calls[person] {
-		if p := l.Answered(c); !p.Awaited() {
+		if !l.Answered(c).Awaited() {
 			continue
 		}
 		if c.Runs() {
@@ -163,6 +163,20 @@ func (l *Roll) State(person string) (State, bool) {
 		}
 	}
 	return state, state.Call != nil
+}
+
+// Foremost returns one running call of a person to each place: the newest that awaits them, or else the newest.
+func (l *Roll) Foremost(person string) (calls []*Call) {
+	for _, c := range l.calls[person] {
+		switch at := slices.IndexFunc(calls, func(other *Call) bool { return other.Place == c.Place }); {
+		case !c.Runs() || c.Called == 0 && c.Answer == "":
+		case at < 0:
+			calls = append(calls, c)
+		case l.Answered(c).Awaited() || !l.Answered(calls[at]).Awaited():
+			calls[at] = c
+		}
+	}
+	return calls
 }
 
 // States returns everybody who was called or has answered, once.
