@@ -94,6 +94,9 @@ func TestWallFigures(t *testing.T) {
 		*there != (api.Call{Name: "测**", At: here.At}) {
 		t.Errorf("after two minutes the leader on duty is called: %+v %+v", here, there)
 	}
+	if room, err := b.Features.Wall.InRoom(); err != nil || room.Alarms[0].Call.Name != rings.Items[0].Call.Name {
+		t.Errorf("the command room's wall masks whom to telephone: %+v, %v", room.Alarms, err)
+	}
 	body, err := json.Marshal(w)
 	if err != nil {
 		t.Fatal(err)
