@@ -14,11 +14,3 @@ func Reopened(r *domain.Record) bool {
 	return !r.Has("performed_on") &&
 		slices.ContainsFunc(records.StandingSteps(r), func(e domain.Entry) bool { return e.To == "performed" })
 }
-
-// StateOf returns the state by which a record is named to people.
-func StateOf(def *domain.Definition, r *domain.Record) string {
-	if isCase(def) && r.State == "performed" && !r.Has("performed_on") {
-		return "performing"
-	}
-	return r.State
-}

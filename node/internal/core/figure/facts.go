@@ -98,7 +98,7 @@ type Matter struct {
 	steps   []*domain.Entry // that nobody took back
 	results []status.Result
 	ratings []records.Rating
-	worker  string // see records.Unit
+	worker  string // see status.Unit
 	citizen informed.Citizen
 	months  []month
 }
@@ -112,8 +112,8 @@ func (m *Matter) readHistory() {
 			m.steps = m.steps[:len(m.steps)-1]
 		}
 	}
-	m.results, _ = records.Results(m.Def, m.Record)
-	m.worker, m.citizen = records.Unit(m.Def, m.Record), informed.Of(m.Def, m.Record)
+	m.results, _ = status.Results(m.Def, m.Record)
+	m.worker, m.citizen = status.Unit(m.Def, m.Record), informed.Of(m.Def, m.Record)
 }
 
 // Facts reads a matter.
@@ -194,7 +194,7 @@ func (m *Matter) fits(f *Figure) bool {
 // first finds the first of some steps, or of those into some states. A merge that was ended is none.
 // Where a reply is among them, none counts before the citizen is told, which the desk may do until the matter ends.
 func (m *Matter) first(names []string, second bool) *domain.Entry {
-	if slices.Contains(names, informed.StepReply) && informed.Concerns(m.Def) && !m.citizen.Answered && records.IsOpen(m.Def, m.Record) {
+	if slices.Contains(names, informed.StepReply) && informed.Concerns(m.Def) && !m.citizen.Answered && status.IsOpen(m.Def, m.Record) {
 		return nil
 	}
 	for _, e := range m.steps {

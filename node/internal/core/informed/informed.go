@@ -11,6 +11,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/core/marks"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
+	"github.com/fengqiao/fengqiao/node/internal/core/status"
 )
 
 // Field is the tick by which somebody records that they told the citizen themselves.
@@ -38,12 +39,12 @@ func Of(def *domain.Definition, r *domain.Record) (c Citizen) {
 		return c
 	}
 	h := history{def, r, records.StandingSteps(r)}
-	results, stands := records.Results(def, r)
+	results, stands := status.Results(def, r)
 	first, last := len(h.steps), len(h.steps) // the places of the first result and of the one that stands
 	if len(results) > 0 {
 		first = h.placeOf(results[0].Step)
 	}
-	if _, replaced := records.Replacement(r); stands && !replaced {
+	if _, replaced := status.Replacement(r); stands && !replaced {
 		last, c.stands = h.placeOf(results[len(results)-1].Step), true
 	}
 	delivers, since := h.delivers(), 0

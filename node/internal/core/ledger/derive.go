@@ -213,7 +213,7 @@ func (d *Deriver) lists() {
 	r, kind := d.R, d.R.Definition.ID
 	d.Key(records.KeyOf("k", kind), d.made)
 	d.Key(records.KeyOf("c", r.Custodian, kind), math.MaxInt64-r.ChangedAt)
-	d.Key(records.KeyOf("s", r.Custodian, kind, r.State), math.MaxInt64-r.ChangedAt)
+	d.Key(records.KeyOf("s", r.Custodian, kind, status.State(r)), math.MaxInt64-r.ChangedAt)
 	if closed := status.ClosedAt(d.Def, r); closed > 0 {
 		d.Key(records.KeyOf("ce", r.Custodian, kind), math.MaxInt64-closed)
 	}
@@ -282,7 +282,7 @@ func (d *Deriver) figures() {
 		return
 	}
 	village := r.Text(domain.FieldVillage)
-	d.count("s", r.Custodian, kind, r.State)
+	d.count("s", r.Custodian, kind, status.State(r))
 	counts := !status.Mistaken(r)
 	if d.made > 0 && counts {
 		d.reported(village)

@@ -10,6 +10,15 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
 )
 
+// State returns the state under which a record is shown and listed. No step leads a mediation case back from "performed",
+// so one whose debt has opened again stays in that state and loses its day of performance.
+func State(r *domain.Record) string {
+	if r.State == "performed" && r.Definition.ID == records.KindMediation && !r.Has("performed_on") {
+		return "performing"
+	}
+	return r.State
+}
+
 // PhaseOf returns the phase of a state, or "" if the kind has no such state.
 func PhaseOf(def *domain.Definition, id string) domain.Phase {
 	state, known := def.State(id)

@@ -8,6 +8,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/core/ledger"
 	"github.com/fengqiao/fengqiao/node/internal/core/lookup"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
+	"github.com/fengqiao/fengqiao/node/internal/core/status"
 )
 
 // Earlier lists older matters that have the telephone number at a path of this one, the newest first.
@@ -38,7 +39,7 @@ func (v *Viewer) Earlier(f lookup.Found, path string, most int) (out []api.Earli
 			continue
 		}
 		out = append(out, api.EarlierMatter{ID: r.ID.String(), Title: v.linked(other.Def, r),
-			At: cmp.Or(ledger.CameUp(r), r.CreatedAt), State: v.StateTitle(other.Def, r.State)})
+			At: cmp.Or(ledger.CameUp(r), r.CreatedAt), State: v.StateTitle(other.Def, status.State(r))})
 		if len(out) == most {
 			break
 		}

@@ -313,7 +313,7 @@ func matches(q Query, tenants []string, def *domain.Definition, r *domain.Record
 	case len(q.Kinds) > 0 && !slices.Contains(q.Kinds, r.Definition.ID),
 		tenants != nil && !slices.Contains(tenants, r.Custodian),
 		q.Type != "" && r.Text(def.Search.Type) != q.Type,
-		q.State != "" && r.State != q.State,
+		q.State != "" && status.State(r) != q.State,
 		q.Holder != "" && r.Holder != q.Holder,
 		q.Village != "" && r.Text(domain.FieldVillage) != q.Village,
 		q.stillOpen() && !status.IsOpen(def, r),

@@ -11,7 +11,6 @@ import (
 	"github.com/fengqiao/fengqiao/cluster/envelope"
 	"github.com/fengqiao/fengqiao/node/api"
 	"github.com/fengqiao/fengqiao/node/domain"
-	"github.com/fengqiao/fengqiao/node/internal/core/agreements"
 	"github.com/fengqiao/fengqiao/node/internal/core/files"
 	"github.com/fengqiao/fengqiao/node/internal/core/ledger"
 	"github.com/fengqiao/fengqiao/node/internal/core/lookup"
@@ -80,7 +79,7 @@ func (v *Viewer) Row(f lookup.Found) (api.RecordRow, error) {
 	r, def := f.Record, f.Def
 	row := api.RecordRow{
 		ID: r.ID.String(), Kind: def.ID, KindTitle: def.Title.In(v.Lang), Number: r.Number, Heading: v.Heading(def, r),
-		Custodian: r.Custodian, CustodianName: v.Policy.Name(r.Custodian), State: r.State, Holder: r.Holder,
+		Custodian: r.Custodian, CustodianName: v.Policy.Name(r.Custodian), State: status.State(r), Holder: r.Holder,
 		HolderName: v.HolderName(def, r), Village: r.Text(domain.FieldVillage),
 		Urgency: r.Text("urgency"), CreatedAt: cmp.Or(ledger.CameUp(r), r.CreatedAt), ChangedAt: r.ChangedAt, Card: v.card(def, r),
 		Restricted: domain.Restricted(def, r), Urged: r.Urged, Returns: r.Returns, Mine: v.Mine(r), Unread: v.Unread(r),
@@ -93,8 +92,8 @@ func (v *Viewer) Row(f lookup.Found) (api.RecordRow, error) {
 	if calls, _ := records.Calls(r); calls > 1 && !row.Closed {
 		row.Calls = calls
 	}
-	if s, ok := def.State(agreements.StateOf(def, r)); ok {
-		row.StateTitle, row.Tone = s.Title.In(v.Lang), s.Tone
+	if s, ok := def.State(row.State); ok {
+		row.StateTitle, row.Tone = s.Title.In(v.Lang), status.Colour(def, row.State)
 	}
 	if def.Search.Type != "" {
 		row.Type = r.Text(def.Search.Type)
@@ -141,8 +140,8 @@ func (v *Viewer) withheld(f lookup.Found) (api.RecordRow, error) {
 		Number:        r.Number,
 		Custodian:     r.Custodian,
 		CustodianName: v.Policy.Name(r.Custodian),
-		State:         r.State,
-		StateTitle:    v.StateTitle(def, r.State),
+		State:         status.State(r),
+		StateTitle:    v.StateTitle(def, status.State(r)),
 		Type:          r.Text(def.Search.Type),
 		Restricted:    true,
 		Withheld:      true,
@@ -150,7 +149,7 @@ func (v *Viewer) withheld(f lookup.Found) (api.RecordRow, error) {
 	}
 	row.TypeText = v.FieldText(def, def.Search.Type, row.Type)
 	row.Heading = cmp.Or(row.TypeText, row.KindTitle)
-	row.Tone = status.Colour(def, r.State)
+	row.Tone = status.Colour(def, row.State)
 	clocks, err := v.Clocks(def, r)
 	row.Clock = Nearest(clocks)
 	if err == nil {

@@ -68,7 +68,6 @@ func (b *Citizens) answerOf(r *domain.Record) (a wire.Answer, err error) {
 	return a, err
 }
 
-
 // ratingOf returns the citizen's rating of the present result, and whether they may give one. Nobody is asked before they
 // have an answer, and a rating that an earlier release took before it may be given again.
 func (b *Citizens) ratingOf(def *domain.Definition, r *domain.Record, told outward.Told) (rated string, rates bool) {

@@ -102,7 +102,7 @@ func (s *service) annotateSource(v *view.Viewer, f lookup.Found, out *api.Record
 		return nil
 	}
 	kind := def.Title.In(v.Lang)
-	if state := v.StateTitle(def, successor.State); len(link) > 0 {
+	if state := v.StateTitle(def, status.State(successor)); len(link) > 0 {
 		kind += v.Say("，现在："+state, " ("+state+")")
 	}
 	note := api.RecordNote{ID: "converted_to", Button: s.offerTakingBack(v, f, successor, out)}

@@ -192,7 +192,7 @@ func (s *selection) takes(f lookup.Found) (bool, error) {
 		lacks(want.Typical, values[facets.Typical]...),
 		want.Holder != "" && !slices.Contains(s.unitsOf(status.Unit(def, r), status.Turn(r)), want.Holder),
 		want.Kind != "" && !slices.Contains(parts(want.Kind), def.ID),
-		want.State != "" && !slices.Contains(parts(want.State), r.State),
+		want.State != "" && !slices.Contains(parts(want.State), status.State(r)),
 		want.Open == "false" && status.IsOpen(def, r),
 		want.Topic == "disputes" && !isDispute(def, r),
 		want.Topic == "responsible" && !slices.Contains(r.List("responsible"), s.view.Caller.User.String()):

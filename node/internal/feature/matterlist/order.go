@@ -71,7 +71,7 @@ func (o *listOrder) keyOf(f lookup.Found) (key sortKey, err error) {
 		key.text = o.spell(name)
 		return key, err
 	case "state":
-		if key.number, key.text = 1, o.spell(o.view.StateTitle(def, r.State)); !status.IsOpen(def, r) {
+		if key.number, key.text = 1, o.spell(o.view.StateTitle(def, status.State(r))); !status.IsOpen(def, r) {
 			key.number = 2
 		}
 	case "due":

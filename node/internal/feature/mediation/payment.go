@@ -10,7 +10,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/core/agreements"
 	"github.com/fengqiao/fengqiao/node/internal/core/marks"
 	"github.com/fengqiao/fengqiao/node/internal/core/matter"
-	"github.com/fengqiao/fengqiao/node/internal/core/records"
+	"github.com/fengqiao/fengqiao/node/internal/core/status"
 	"github.com/fengqiao/fengqiao/node/internal/lib/errs"
 )
 
@@ -54,7 +54,7 @@ func (p *plan) fileProof(item int64, proof values) {
 // isOwing reports whether money is owed under an agreement that no later mediation has followed.
 func isOwing(b *agreements.Balance) bool {
 	outcome := b.Record.Text("outcome")
-	return b.Owed() > 0 && !records.AwaitsOutcome(b.Record.State) && (outcome == "written" || outcome == "oral")
+	return b.Owed() > 0 && !status.AwaitsOutcome(b.Record.State) && (outcome == "written" || outcome == "oral")
 }
 
 func refuseExcess(b *agreements.Balance, path string, wrong *errs.InputError) {
@@ -94,7 +94,7 @@ func amendment(mark marks.Mark, fields values) matter.Input {
 func afterProof(d *matter.Draft, r *domain.Record) values {
 	e := entryOf(d, r)
 	document, _ := agreements.DocumentOf(d.Def, e)
-	if marks.OfAny(e) != "" || records.AwaitsOutcome(r.State) || !records.IsOpen(d.Def, r) ||
+	if marks.OfAny(e) != "" || status.AwaitsOutcome(r.State) || !status.IsOpen(d.Def, r) ||
 		document != agreements.DocProof && !agreements.ChangesUnder(e, "documents/"+agreements.DocProof+"/") {
 		return nil
 	}

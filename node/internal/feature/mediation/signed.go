@@ -84,7 +84,7 @@ func (p *plan) partiesBeforeDraft() values {
 	out, kept := values{}, map[string]bool{}
 	for i, e := range slices.Backward(records.StandingSteps(p.record)) {
 		mark := marks.OfAny(e)
-		if mark == marks.CorrectionSigned || mark == marks.CorrectionDropped || records.AwaitsOutcome(e.From) {
+		if mark == marks.CorrectionSigned || mark == marks.CorrectionDropped || status.AwaitsOutcome(e.From) {
 			break
 		}
 		for _, at := range e.Changed {

@@ -364,7 +364,7 @@ func (p *filler) fixed(name string) string {
 	case "$reporter":
 		return p.v.view.Policy.Name(r.Reporter)
 	case "$state":
-		return p.v.view.StateTitle(p.f.Def, r.State)
+		return p.v.view.StateTitle(p.f.Def, status.State(r))
 	case "$kind":
 		return p.f.Def.Title.ZH
 	case "$today":

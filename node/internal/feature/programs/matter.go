@@ -87,7 +87,8 @@ func (rd reader) read(id envelope.RecordID) (*Matter, error) {
 	if r == nil {
 		return nil, err
 	}
-	m := &Matter{ID: r.ID.String(), Number: r.Number, Kind: def.ID, State: r.State, StateTitle: rd.viewer.StateTitle(def, r.State),
+	state := status.State(r)
+	m := &Matter{ID: r.ID.String(), Number: r.Number, Kind: def.ID, State: state, StateTitle: rd.viewer.StateTitle(def, state),
 		CreatedAt: r.CreatedAt, ChangedAt: r.ChangedAt, Erased: r.Erased, Fields: map[string]any{}, record: r}
 	told, err := rd.outward.Read(def, r)
 	if err != nil {

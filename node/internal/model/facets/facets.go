@@ -12,6 +12,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/core/ledger"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
+	"github.com/fengqiao/fengqiao/node/internal/core/status"
 	"github.com/fengqiao/fengqiao/node/internal/core/view"
 )
 
@@ -59,7 +60,7 @@ func Of(def *domain.Definition, r *domain.Record) (out Values) {
 	add(Town, r.Custodian)
 	add(Village, r.Text(domain.FieldVillage))
 	add(Year, FiledUnder(def, r).Format("2006"))
-	add(State, r.State)
+	add(State, status.State(r))
 	within(Outcome, def.Search.Outcome)
 	if def.Family == domain.FamilyMediation {
 		out[Mediator] = r.List(domain.FieldAssigned)
