@@ -49,7 +49,8 @@ func UnansweredCards(def *domain.Definition, r *domain.Record) (cards []domain.E
 			cards = nil
 		case e.Effect == domain.LiftCard:
 			cards = slices.DeleteFunc(cards, func(card domain.Entry) bool {
-				return records.Text(card.Inputs["clock"]) == records.Text(e.Inputs["clock"]) && records.Text(card.Inputs["colour"]) == records.Text(e.Inputs["colour"])
+				return records.Text(card.Inputs["clock"]) == records.Text(e.Inputs["clock"]) &&
+					records.Text(card.Inputs["colour"]) == records.Text(e.Inputs["colour"])
 			})
 		}
 	}

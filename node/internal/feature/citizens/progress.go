@@ -152,7 +152,8 @@ func (b *Citizens) addStates(def *domain.Definition, r *domain.Record, since int
 		if unchecked {
 			what = domain.Text{ZH: "承办单位已报来结果，核对后答复您", EN: "The unit has reported its result. We answer once it is checked"}
 		}
-		if what.ZH != "" && e.At >= since && e.Effect != domain.Create && !hasText && !(unchecked && status.PhaseOf(def, cmp.Or(e.From, e.To)).Over()) {
+		wasOver := status.PhaseOf(def, cmp.Or(e.From, e.To)).Over()
+		if what.ZH != "" && e.At >= since && e.Effect != domain.Create && !hasText && !(unchecked && wasOver) {
 			a.Lines = append(a.Lines, wire.Line{At: e.At, What: what, By: b.officeOf(e)})
 		}
 		if e.Effect == domain.MergeInto {

@@ -78,7 +78,7 @@ func (d *dispute) shows(want sums) *dispute {
 	if got := (sums{s.Total / 100, s.Paid / 100, s.Waived / 100, s.Owed / 100, s.Overpaid / 100, s.Performed}); got != want {
 		d.T.Fatalf("the page shows %+v, want %+v", got, want)
 	}
-	if title := d.page.StateTitle; d.record().State == "performed" && (title == "已履行") != want.performed {
+	if title := d.page.StateTitle; d.MustRecord(d.id).State == "performed" && (title == "已履行") != want.performed {
 		d.T.Fatalf("the case reads %s with %+v", title, want)
 	}
 	return d
@@ -265,7 +265,7 @@ func TestMoneyAddsUpInAnyOrder(t *testing.T) {
 					want := b.sums()
 					b.performed = b.performed && want.owed == 0
 					want.performed = b.performed
-					if listed := d.shows(want).shortfall("mediator") != ""; listed != (d.record().State == "performed" && !b.performed) {
+					if listed := d.shows(want).shortfall("mediator") != ""; listed != (d.MustRecord(d.id).State == "performed" && !b.performed) {
 						t.Fatalf("listed is %v with %+v", listed, want)
 					}
 					if s := d.page.Settlement; (s.NextAmount > 0) != (s.Owed > 0) || s.NextAmount > s.Owed {

@@ -21,7 +21,7 @@ var clockOfLetter = map[string]string{
 
 // addPeriods adds the words in which a letter gives or promises time. They come from the petition's clocks.
 func (v *viewer) addPeriods(f lookup.Found, l letters.Letter, words map[string]string) error {
-	period, err := v.period(f, clockOfLetter[l.Paper], chineseNumber)
+	period, err := v.period(f, clockOfLetter[l.Paper])
 	if err != nil {
 		return err
 	}
@@ -48,7 +48,7 @@ func (v *viewer) addPeriods(f lookup.Found, l letters.Letter, words map[string]s
 var limitUnits = map[clock.Unit]string{"m": "分钟", "h": "小时", "wh": "个工作小时", "d": "日", "wd": "个工作日", "mo": "个月"}
 
 // period words the limit of a clock. It is empty if the county's kind has no such clock.
-func (v *viewer) period(f lookup.Found, id string, number func(int64) string) (string, error) {
+func (v *viewer) period(f lookup.Found, id string) (string, error) {
 	c, known := f.Def.Clock(id)
 	if !known {
 		return "", nil
@@ -58,7 +58,7 @@ func (v *viewer) period(f lookup.Found, id string, number func(int64) string) (s
 	if !limited {
 		return "", err
 	}
-	return number(rule.Limit.N) + limitUnits[rule.Limit.Unit], err
+	return chineseNumber(rule.Limit.N) + limitUnits[rule.Limit.Unit], err
 }
 
 // chineseNumber writes a number below a hundred in characters.

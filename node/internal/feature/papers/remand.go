@@ -20,11 +20,11 @@ func (v *viewer) addRemand(f lookup.Found, l letters.Letter, earlier []letters.L
 	}
 	switch {
 	case l.IsDecision() && l.Entry.Inputs["decision"] == records.DecisionRemand:
-		redo, err := v.period(f, records.ClockRehandle, chineseNumber)
+		redo, err := v.period(f, records.ClockRehandle)
 		if redo != "" {
 			redo = "自收到本意见书之日起" + redo + "内"
 		}
-		ask, askErr := v.period(f, "ask_review", chineseNumber)
+		ask, askErr := v.period(f, "ask_review")
 		v.issued["$remedy"] = "撤销" + organ + "作出的" + opinion + "。" + organ + "应当" + redo + "重新办理，并重新出具处理意见书。" +
 			"如不服重新作出的处理意见，可以自收到之日起" + cmp.Or(ask, printing.Unfilled) + "内请求复查。"
 		return cmp.Or(err, askErr)
