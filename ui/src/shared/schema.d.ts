@@ -12300,6 +12300,7 @@ export interface components {
             at: number;
             cry?: boolean;
             id: string;
+            in_hand?: boolean;
             kind_title: string;
             lat?: number;
             lng?: number;
@@ -12339,6 +12340,7 @@ export interface components {
             holder_name: string;
             households?: string;
             id: string;
+            in_hand?: boolean;
             kind_title: string;
             lat?: number;
             leader?: string;
