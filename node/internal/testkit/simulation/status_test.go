@@ -60,7 +60,7 @@ func (w *world) outletsAgree() {
 			w.fail("18 a key and the page differ", "%s: %s, closed %t, and %+v", m.name, page.State, page.Closed, read)
 		}
 		if rows[m.kind.ID] == nil {
-			var list api.RecordList
+			var list struct{ Items []api.RecordRow }
 			leader.must("GET", "/records?limit=200&kind="+m.kind.ID, nil, &list)
 			rows[m.kind.ID] = list.Items
 		}
