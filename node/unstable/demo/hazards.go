@@ -19,7 +19,7 @@ func (s *seeder) hazards() {
 		then            []move
 	}{
 		{0, 0, 0, nil}, {int(s.lateInTests(1, 0)), 1, 0, nil},
-		{11, 3, 3, []move{{after: day, who: "safety", step: "fail", in: noted(object{"rectify_by": s.date(4)}, "支撑仍不牢固。")}}},
+		{11, 3, 3, []move{{after: day, who: "duty", step: "fail", in: noted(object{"rectify_by": s.date(4)}, "支撑仍不牢固。")}}},
 		{4, 2, 6, nil}, {6, 2, 1, nil},
 		{15, 2, -8, []move{{after: 8 * day, who: "safety", step: "refer", in: reason("refuse", "逾期拒不整改。")}}},
 		{9, 2, late(-2), nil}, {5, 3, 3, nil}, {int(s.lateInTests(7, 4)), 3, 3, nil}, {14, 2, late(-6), nil},
@@ -46,6 +46,6 @@ func (s *seeder) hazard(f finding, age, steps, due int, then ...move) {
 		{after: 20 * minute, who: "duty", step: "dispatch", in: to(emergency, "请下达整改通知。")},
 		{after: 2 * hour, who: "safety", step: "order", in: values(object{"measures": f.measures, "rectify_by": s.date(due)})},
 		{after: 3 * day, who: "safety", step: "rectify", in: values(object{"result": f.result})},
-		{after: day, who: "safety", step: "pass"},
+		{after: day, who: "duty", step: "pass"},
 	}[:steps], then...))
 }

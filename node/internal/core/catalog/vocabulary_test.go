@@ -192,6 +192,9 @@ func TestWhichCodesAKindMayName(t *testing.T) {
 		} {
 			kind := strings.NewReplacer("\nlevel: 1\n", "\nlevel: "+c.level+"\n", "\nstates:\n", "\n"+strings.Replace(lines, "CODE", c.code, 1)).
 				Replace(bench(t))
+			if c.level == "6" {
+				kind = strings.NewReplacer("tone: active}", "tone: active, phase: working}", "tone: good}", "tone: good, phase: closed}").Replace(kind)
+			}
 			_, refused := Parse("bench.yaml", []byte(kind))
 			_, failed := Adopted("bench.yaml", strings.Split(kind, "\n"))
 			if (refused == nil) != c.adoptable || (failed == nil) != c.loaded {

@@ -56,7 +56,7 @@ func TestFirmHearsOfAnOrderAndAFailedCheck(t *testing.T) {
 	r = w.Take("station", r, "order_own", matter.Input{Fields: map[string]any{"measures": "清空通道", "rectify_by": due}})
 	w.expect(w.notified(1)[0], "整改通知：“清空通道”", "李某")
 	r = w.Take("station", r, "rectify", matter.Input{Fields: map[string]any{"result": "已清空"}})
-	w.Take("station", r, "fail", matter.Input{Note: "李某说又堆上了", Fields: map[string]any{"rectify_by": due}, Answer: new("通道仍有堆物")})
+	w.Take("duty", r, "fail", matter.Input{Note: "李某说又堆上了", Fields: map[string]any{"rectify_by": due}, Answer: new("通道仍有堆物")})
 	w.expect(w.notified(1)[0], "复查不合格：“通道仍有堆物”", "李某")
 	w.expect(w.open(slip.Link), "通道仍有堆物", "李某")
 }

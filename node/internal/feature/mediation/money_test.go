@@ -144,14 +144,14 @@ func TestACorrectionReopensTheDebt(t *testing.T) {
 			t.Errorf("the warning is %q", warning)
 		}
 		d.send("decideMediationCorrection", nil, values{"signed": true}).shows(sums{total: 3800, paid: 1900, owed: 1900})
-		d.expect("performed", "pay")
+		d.expect("performing", "pay")
 		d.counts(march, columns{"performed": 0, "amount": 33800})
 		if row := d.shortfall("mediator"); !strings.Contains(row, "尚欠 1900 元") || !strings.Contains(d.exported(), "履行中") {
 			t.Errorf("the inbox says %q, and the ledger %s", row, d.exported())
 		}
 		d.refusesStep("step: reopened", "close", matter.Input{})
 		d.refusesStep("rest: rest_open", "perform", performing(""))
-		d.pays(1, 1900).expect("performed", "perform")
+		d.pays(1, 1900).expect("performing", "perform")
 		d.refusesStep("performed_on: in_future", "perform", matter.Input{Fields: values{"performed_on": "2027-01-01"}})
 		d.take("perform", performing("")).shows(sums{total: 3800, paid: 3800, performed: true}).counts(march, columns{"performed": 1})
 

@@ -505,7 +505,7 @@ var onlyRefused = excuses{
 		requestFile decideFileRequest readLentFile readLentScan acceptMediation draftMediationAgreement closeMediation
 		decideMediationCorrection endMediation recordMediationPayment recordMediationSession releaseDigest draftExample
 		addWaitingDossiers confirmWaitingDossier getWaitingDossierPage getHandoffPackage getEncryptedHandoffPackage enterHandoffReceipt
-		sendHandoffReceipt stepRewards getRewardSheet`,
+		sendHandoffReceipt stepRewards getRewardSheet recordMediationWaiver`,
 	"It needs a picture or a lost file. No marker can be read in a picture; getFile shows who gets an attachment.": `
 		getSmallPicture showScanPage getWallPicture declareFileLost`,
 	"It takes its caller's own table or reply, as an operation does that is visited.": `
