@@ -219,7 +219,7 @@ func (q *probe) judge(p *person, key, added string, rang int) {
 // unprobed are the routes with free text that TestScreeningInHistories does not reach.
 var unprobed = map[string]string{
 	"acceptMediation draftMediationAgreement closeMediation decideMediationCorrection endMediation recordMediationPayment " +
-		"recordMediationSession": "Forms of several steps; TestCryInAMediation has one.",
+		"recordMediationSession recordMediationWaiver": "Forms of several steps; TestCryInAMediation has one.",
 	"addCall":     "Its fields are those of a new event of the catalogue.",
 	"reportVisit": "TestCryInAPatrol has it.",
 	"requestFile decideFileRequest handOff enterHandoffReceipt reviewDataRequest decideRetention enterInAssessment stepRewards " +
