@@ -142,18 +142,25 @@ var kindsInCore = map[string]struct{ kinds, reason string }{
 	"core/ledger/dossiers.go":      {"mediation", "numbers dossiers in the writer's turn"},
 	"core/ledger/late.go":          {"petition", "keeps a refused creation while the county's log is applied"},
 	"core/ledger/migrate_units.go": {"mediation", "skips case numbers that are on paper already"},
-	"core/records/archive.go":      {"case_digest mediation", "decides which cases are in the archive, and so their index keys"},
+	"core/records/archive.go":      {"case_digest", "decides which cases are in the archive, and so their index keys"},
 	"core/records/endings.go":      {"mediation petition", "decides which matters and deadlines the stored counters leave out"},
-	"core/records/entries.go":      {"incident mediation", "counts an open response as an emergency, and decides what an undone import keeps"},
+	"core/records/entries.go":      {"mediation", "decides what an undone import keeps"},
 	"core/view/guidance.go":        {"notice", "reads notices from the released index of copies, and hides their drafts"},
 	"core/view/query.go":           {"notice petition", "filters the released indexes by reader and by source"},
+
+	// A matter's status, for the kinds that were stored without phases.
+	"core/policy/clockhistory.go": {"petition", "keeps the extension of a statutory period, which only a leader grants"},
+	"core/status/filed.go":        {"mediation", "says from when a case is mediated"},
+	"core/status/phase.go":        {"mediation", "shows a reopened case as being performed"},
+	"core/status/stored.go":       {"incident mediation petition", "is the frozen table of phases"},
+	"core/status/void.go":         {"mediation petition", "says which endings make a matter void"},
+	"core/status/waiting.go":      {"incident", "counts an open response as an emergency"},
 
 	// Statistics.
 	"core/agreements/rounds.go": {"mediation", "reads signed sums for the monthly table, and the signed deadline for the ledger"},
 	"core/figure/figure.go":     {"mediation", "makes a metric of each column of the monthly table"},
 	"core/informed/informed.go": {"petition", "counts the letter of a petition as its answer"},
 	"core/matter/measured.go":   {"mediation", "locks the fields by which a unit is assessed"},
-	"core/records/work.go":      {"mediation", "ends the working time before the dossier is archived"},
 	"core/tally/facts.go":       {"mediation notice", "counts cases for the monthly table, and no notices"},
 
 	// Protection of reporters and accusations, which must not depend on a hook being registered.
@@ -166,7 +173,6 @@ var kindsInCore = map[string]struct{ kinds, reason string }{
 	"core/policy/accused.go":      {"petition", "names the roles that handle an accusation"},
 	"core/policy/shift.go":        {"shift", "keeps somebody who works the desk through the roster from changing it"},
 	"core/protection/access.go":   {"mediation petition", "names those whose legal duty needs the reporter"},
-	"core/records/conversion.go":  {"mediation", "says from when a case is mediated"},
 	"core/records/origin.go":      {"petition", "says which matters came from outside"},
 	"core/records/petition.go":    {"petition", "joins a petition and its cases into one complaint"},
 	"core/view/proxy.go":          {"petition", "lets a proxy reveal masked values"},
