@@ -149,7 +149,7 @@ var kindsInCore = map[string]struct{ kinds, reason string }{
 	"core/view/query.go":           {"notice petition", "filters the released indexes by reader and by source"},
 
 	// A matter's status, for the kinds that were stored without phases.
-	"core/policy/clockhistory.go": {"petition", "keeps the extension of a statutory period, which only a leader grants"},
+	"core/policy/clockhistory.go": {"mediation petition", "keeps a statutory extension, and the day from which a mediator counts"},
 	"core/status/filed.go":        {"mediation", "says from when a case is mediated"},
 	"core/status/phase.go":        {"mediation", "shows a reopened case as being performed"},
 	"core/status/stored.go":       {"incident mediation petition", "is the frozen table of phases"},

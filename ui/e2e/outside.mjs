@@ -75,7 +75,7 @@ export default async function ({ url, window, context, signIn, test }) {
     for (const text of ['东头的井盖丢了', '西头闻到煤气味']) {
       await citizen.getByLabel('什么事').fill(text)
       await send()
-      await citizen.waitForURL(/\/send$/) // The browser cannot go back while the receipt is still loading.
+      await citizen.waitForURL(/\/receipt\?/) // The browser cannot go back while the receipt is still loading.
       await until(`${text} arrives`, () => find(leader, text))
       await citizen.goBack()
     }

@@ -248,7 +248,7 @@ async function money({ url, context, signIn, test }) {
     await p.fill(`#${doc('performance_proof', 'amount')}`, '400')
     await submit(p, '登记付款')
     await act(p, '履行完毕', async () => {
-      await choose(p, 'f-rest', '对方放弃')
+      await choose(p, 'f-rest', '对方全部放弃')
       await p.fill('#step-note', '申请人来电话说不要了')
       await look(p, 'settle-rest')
     })

@@ -79,7 +79,8 @@ export default async function ({ url, window, context, signIn, test }) {
     await citizen.goto(window)
     await citizen.goto(link, { waitUntil: 'commit' })
     await citizen.getByText('承诺办结').waitFor()
-    assert(citizen.url() === link && !sent.join().includes(link.slice(-20)), `${citizen.url()} after ${sent}`)
+    const keepsLink = new URL(citizen.url()).hash === new URL(link).hash
+    assert(keepsLink && !sent.join().includes(link.slice(-20)), `${citizen.url()} after ${sent}`)
     await duty.getByRole('button', { name: '更换查询编号' }).click()
     await duty.getByRole('button', { name: '作废并换新' }).click()
     await readReceipt(citizen, window, { number, words }, '这张凭证已更换')

@@ -10286,6 +10286,7 @@ export interface components {
             at: number;
             drill?: boolean;
             earlier?: string[];
+            ended?: boolean;
             id: string;
             phone?: string;
             reason: string;

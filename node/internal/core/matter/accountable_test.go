@@ -55,6 +55,19 @@ func actionOf(b *apptest.Box, who string, r *domain.Record, step string) api.Act
 
 var repaired = matter.Input{Fields: values{"result": "已修好"}}
 
+func TestAUnitsEarlierTimeDoesNotMakeTheDeskLate(t *testing.T) {
+	t.Parallel()
+	b := township(t, envelope.Level)
+	r, began := dispatched(b, fixture.Station, values{}), b.Time.Millis()
+	b.Advance(20 * 24 * time.Hour)
+	r = b.Take("station", b.MustRecord(r.ID), "resolve", matter.Input{Fields: repaired.Fields, Inputs: values{"start": began + 1000}})
+	page := pageOf(b, "duty", r)
+	verify := page.Clocks[slices.IndexFunc(page.Clocks, func(c api.Clock) bool { return c.ID == "verify" })]
+	if told := page.Timeline[len(page.Timeline)-1].HappenedAt; verify.DueAt <= b.Time.Millis() || told != began+1000 {
+		t.Errorf("the desk's clock is %+v, and the result is dated %d", verify, told)
+	}
+}
+
 func TestDeskRecordsForAUnitWithoutAccounts(t *testing.T) {
 	t.Parallel()
 	b := township(t, envelope.Level, "station", "grid", "cadre", "mediator", "leader")

@@ -66,14 +66,15 @@ func (b *Matters) rungOver(def *domain.Definition, r *domain.Record) bool {
 
 // Alarm is what the box wants people to know at once.
 type Alarm struct {
-	Reason string // code of the table alarm_reason
-	Text   string // follows the title of a reason that people cannot choose; it must hold no personal data
-	Level  int64  // 1 highest … 4
-	Record envelope.RecordID
-	Clock  string // that ran out; each of a matter's clocks rings
-	Round  int64
-	Target string // organisation whose turn it is
-	For    string // custodian with whom it rings; "" for the box's own organisation
+	Reason  string // code of the table alarm_reason
+	Text    string // follows the title of a reason that people cannot choose; it must hold no personal data
+	Level   int64  // 1 highest … 4
+	Record  envelope.RecordID
+	Clock   string // that ran out; each of a matter's clocks rings
+	Round   int64
+	Target  string // organisation whose turn it is
+	Village string // where it is, if that may differ from the matter's village
+	For     string // custodian with whom it rings; "" for the box's own organisation
 }
 
 // ID makes an alarm of the same reason, record, clock and round fold to
@@ -105,6 +106,9 @@ func (a Alarm) Input() Input {
 	}
 	if a.Target != "" {
 		in.Fields["target"] = a.Target
+	}
+	if a.Village != "" {
+		in.Fields[domain.FieldVillage] = a.Village
 	}
 	return in
 }

@@ -17,13 +17,10 @@ import (
 var assessedFields = []string{domain.FieldRating, "rating_text", "source", "channel", "informed", "solved", "implemented", "decision",
 	"followed", "receipt", "important", domain.FieldResponsible}
 
-// unitRoles do the work that a desk, a justice office or a petition office supervises.
-var unitRoles = []string{domain.RoleGridMember, domain.RoleVillageCadre, domain.RoleStationOfficer, domain.RoleMediator}
-
 // IsMeasured reports whether the caller works on matters of a kind without supervising them.
 func IsMeasured(p *policy.Policy, c policy.Caller, def *domain.Definition) bool {
 	return !c.User.IsZero() && p.IsCasework(def.ID) &&
-		!slices.ContainsFunc(c.Grants, func(g domain.Grant) bool { return !slices.Contains(unitRoles, g.Role) })
+		!slices.ContainsFunc(c.Grants, func(g domain.Grant) bool { return !policy.IsUnitRole(g.Role) })
 }
 
 // OnOwnWork returns the caller without the role that a shift lends them, if their own unit has or had the matter.

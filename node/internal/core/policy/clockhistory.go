@@ -105,6 +105,28 @@ func WithKeptExtensions(r *domain.Record) *domain.Record {
 	return &kept
 }
 
+// fromArrival returns the clock history in which a unit that hands a matter on cannot start the next clock at an earlier time.
+// The time that it gave stays in the matter's history.
+func fromArrival(def *domain.Definition, r *domain.Record) []domain.ClockEvent {
+	clocks := r.Clocks
+	for _, e := range r.Steps {
+		told := records.Happened(e)
+		if told == e.At || e.Effect != domain.Move || !IsUnitRole(e.Actor.Role) || r.Definition.ID == records.KindMediation {
+			continue
+		}
+		if step, known := def.Step(e.Step); !known || step.Holder == domain.HolderKeep && status.PhaseOf(def, e.To) == domain.PhaseWorking {
+			continue
+		}
+		clocks = slices.Clone(clocks)
+		for i, c := range clocks {
+			if c.Kind == domain.ClockStart && c.At == e.At && c.Since == told {
+				clocks[i].Since = 0
+			}
+		}
+	}
+	return clocks
+}
+
 // MayExtend reports whether the caller may grant more time on a clock. Only the head of the organ extends a petition's
 // statutory period (信访工作条例, article 34).
 func MayExtend(c Caller, def *domain.Definition, clock string) bool {

@@ -59,6 +59,7 @@ func ClockEvents(def *domain.Definition, r *domain.Record, id string) ([]clock.E
 	c, known := def.Clock(id)
 	corrected := *r
 	corrected.Clocks, _ = records.CorrectedClocks(def, r)
+	corrected.Clocks = fromArrival(def, &corrected)
 	for _, e := range records.WithDatedClocks(def, WithSourceClocks(def, WithKeptExtensions(&corrected))).Clocks {
 		if e.Clock != id {
 			continue

@@ -291,3 +291,8 @@ func (p *Policy) UnitsAt(tenant, level string) []string {
 		return o == nil || o.Closed || o.Level != level || p.TenantOf(o.Parent) != tenant
 	})
 }
+
+// IsUnitRole reports whether a role does the work that a desk, a justice office or a petition office supervises.
+func IsUnitRole(role string) bool {
+	return slices.Contains([]string{domain.RoleGridMember, domain.RoleVillageCadre, domain.RoleStationOfficer, domain.RoleMediator}, role)
+}

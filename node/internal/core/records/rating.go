@@ -25,6 +25,18 @@ func Dissatisfied(r *domain.Record) bool {
 	return false
 }
 
+// DissatisfiedWithLead returns the rating by which the reporter of a merged matter finds the present result of its lead not satisfactory,
+// if nobody has moved the lead on since.
+func DissatisfiedWithLead(r, lead *domain.Record) (rating domain.Entry, found bool) {
+	for _, e := range RatingNotes(r) {
+		if e.At >= rating.At {
+			rating = e
+		}
+	}
+	movesOn := func(e domain.Entry) bool { return e.At > rating.At && e.To != "" && e.To != e.From }
+	return rating, r.Merged() && Text(rating.Inputs["reason"]) == "dissatisfied" && !slices.ContainsFunc(StandingSteps(lead), movesOn)
+}
+
 // ReworkSteps send a matter back to be done again.
 var ReworkSteps = []string{"reopen", "call_back", "handle_again", "outer_returned"}
 

@@ -30,10 +30,8 @@ func (v *Viewer) next(def *domain.Definition, r *domain.Record) *api.NextStep {
 	}
 	ownOrder := v.Box.ViewHooks.Kinds[def.ID].Next
 	if records.Dissatisfied(r) && ownOrder == nil || records.CalledAfterCheck(r) {
-		for _, id := range records.ReworkSteps {
-			if step, ok := def.Step(id); ok && v.Offers(def, step, r) && v.Possible(def, step, r) {
-				return &api.NextStep{Step: step.ID, Title: step.Title.In(v.Lang)}
-			}
+		if step := v.Rework(def, r); step != nil {
+			return &api.NextStep{Step: step.ID, Title: step.Title.In(v.Lang)}
 		}
 	}
 	if ownOrder != nil && r.Offer == nil {
@@ -60,6 +58,16 @@ func (v *Viewer) next(def *domain.Definition, r *domain.Record) *api.NextStep {
 		return nil
 	}
 	return &api.NextStep{Step: best.ID, Title: v.actionTitle(def, best, r)}
+}
+
+// Rework returns the step by which the viewer can have a matter done again, or nil.
+func (v *Viewer) Rework(def *domain.Definition, r *domain.Record) *domain.Step {
+	for _, id := range records.ReworkSteps {
+		if step, ok := def.Step(id); ok && v.Offers(def, step, r) && v.Possible(def, step, r) {
+			return step
+		}
+	}
+	return nil
 }
 
 // stands: all that a step asks for stands already, as the mediators of a case that

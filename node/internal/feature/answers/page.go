@@ -21,10 +21,19 @@ func warnOfUnknownFirm(v *view.Viewer, f lookup.Found, out *api.Record) error {
 	if f.Def.ID != outward.KindHazard || f.Record.Has("unit"+domain.RefID) {
 		return nil
 	}
+	warning := v.Say("系统发不到企业，整改通知书须当面送达。", "Nothing is sent to the firm, so the notice must be handed over.")
+	orders := func(id, from string) bool {
+		step, known := f.Def.Step(id)
+		return known && outward.OccasionOf(f.Def, step, from) == outward.Order
+	}
 	for i, action := range out.Actions {
-		if step, known := f.Def.Step(action.Step); known && outward.OccasionOf(f.Def, step, f.Record.State) == outward.Order {
-			out.Actions[i].Hint += v.Say("系统发不到企业，整改通知书须当面送达。", "Nothing is sent to the firm, so the notice must be handed over.")
+		if orders(action.Step, f.Record.State) {
+			out.Actions[i].Hint += warning
 		}
+	}
+	stands := func(e domain.Entry) bool { return e.To == f.Record.State && orders(e.Step, e.From) }
+	if slices.ContainsFunc(records.StandingSteps(f.Record), stands) {
+		out.Notes = append(out.Notes, api.RecordNote{ID: "hand_over_order", Text: warning})
 	}
 	return nil
 }

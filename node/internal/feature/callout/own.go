@@ -29,7 +29,8 @@ type OwnCallout struct {
 	CalloutHead
 	Answer string `json:"answer,omitempty" enum:"coming,there,cannot"`
 	Phone  string `json:"phone,omitempty"` // of the desk
-	Task   bool   `json:"task,omitempty"`  // of a response, on whose page the rest is said
+	Ended  bool   `json:"ended,omitempty"`
+	Task   bool   `json:"task,omitempty"` // of a response, on whose page the rest is said
 	// Tasks are those for which their answer signs.
 	Tasks []string `json:"tasks,omitempty"`
 	// Earlier has the titles of the unanswered calls to the same place, which their answer answers too.
@@ -88,7 +89,7 @@ func (b *Callouts) ownRolls(tenant, person string) (rolls []*muster.Roll, failed
 // card is what the page of somebody who is called shows. It has all that an answer to the call answers.
 func (b *Callouts) card(c policy.Caller, roll *muster.Roll, call *muster.Call) (out OwnCallout, err error) {
 	p := b.app.Node.Policy()
-	out = OwnCallout{Phone: p.Phone(call.CallOut.Custodian), Task: forTasks(call.CallOut)}
+	out = OwnCallout{Phone: p.Phone(call.CallOut.Custodian), Ended: !call.Runs(), Task: forTasks(call.CallOut)}
 	if out.CalloutHead, err = b.head(c, call.CallOut); err != nil {
 		return out, err
 	}

@@ -65,7 +65,7 @@ func New(a *app.App, reg *app.Registry) *Citizens {
 	reg.Routes(b.routes()...)
 	b.county = reg.CountyWide(b.countyWindow())
 	reg.StepHook(app.StepHook{Validate: anotherApproves, Companions: b.asksApproval})
-	reg.StepHook(app.StepHook{Compute: recordTick, Validate: reasonToClose})
+	reg.StepHook(app.StepHook{Compute: recordTick, Validate: b.reasonToClose})
 	reg.StepHook(app.StepHook{Compute: b.greenChannel})
 	b.asking = reg.Facts("notable_questions", nil)
 	reg.StepHook(app.StepHook{Validate: oneNotable})

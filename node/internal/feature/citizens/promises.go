@@ -130,7 +130,11 @@ func doneAt(told outward.Told) int64 {
 // addCitizen shows the promises on a matter's page, and asks for a reason where a step would close over a bad rating.
 func (b *Citizens) addCitizen(v *view.Viewer, f lookup.Found, out *api.Record) error {
 	for i, action := range out.Actions {
-		if closesOverRating(f.Def, action.Step, f.Record) {
+		closes, err := closesOverRating(f.Def, action.Step, f.Record, b.app.Records.Record)
+		if err != nil {
+			return err
+		}
+		if closes {
 			out.Actions[i].Note = "required"
 			out.Actions[i].NoteTitle = v.Say("群众不满意，不再重办的理由", "Why it is not done again, although the citizen is dissatisfied")
 		}
@@ -163,8 +167,15 @@ func (b *Citizens) inboxRows(_ context.Context, v *view.Viewer) (rows []view.Inb
 	since := v.Now - owedFor.Milliseconds()
 	err = b.app.Records.Each(records.KeyOf("fw", v.Policy.TenantOfCaller(v.Caller)), since, math.MaxInt64, func(r *domain.Record) error {
 		def, known := v.Policy.Definition(r.Definition)
-		if !known || r.Erased || r.Merged() || !r.Has(fieldReceipt) || status.PhaseOf(def, r.State) == domain.PhaseNew {
+		if !known || r.Erased || !r.Has(fieldReceipt) || status.PhaseOf(def, r.State) == domain.PhaseNew {
 			return nil
+		}
+		lead, _, dissatisfied, err := b.dissatisfaction(r)
+		if dissatisfied {
+			rows = addReworkRow(rows, v, lead)
+		}
+		if dissatisfied || r.Merged() {
+			return err
 		}
 		f := v.See(def, r)
 		row, owed, err := b.owedRow(v, f)
@@ -179,17 +190,23 @@ func (b *Citizens) inboxRows(_ context.Context, v *view.Viewer) (rows []view.Inb
 // owedFor is how long after its last change a matter is looked at for the inbox.
 const owedFor = 30 * 24 * time.Hour
 
+// addReworkRow lists a matter once, however many of its reporters are dissatisfied, if the viewer can have it done again.
+func addReworkRow(rows []view.InboxRow, v *view.Viewer, r *domain.Record) []view.InboxRow {
+	def, known := v.Policy.Definition(r.Definition)
+	if !known || slices.ContainsFunc(rows, func(row view.InboxRow) bool { return row.Key == r.ID.String() }) {
+		return rows
+	}
+	f, rework := v.See(def, r), v.Rework(def, r)
+	if rework == nil || f.Sight < domain.SightText {
+		return rows
+	}
+	return append(rows, view.InboxRow{Key: r.ID.String(), Group: view.GroupVerify, Matter: &f, Progress: v.Say("群众不满意", "Dissatisfied"),
+		Action: view.InboxAction{Title: v.Say("重办", "Do it again"), Step: rework.ID}})
+}
+
 func (b *Citizens) owedRow(v *view.Viewer, f lookup.Found) (row view.InboxRow, owed bool, err error) {
 	def, r := f.Def, f.Record
 	row = view.InboxRow{Key: r.ID.String(), Group: view.GroupVerify, Matter: &f}
-	if records.Dissatisfied(r) {
-		next := v.Next(def, r)
-		if next == nil || !slices.Contains(records.ReworkSteps, next.ID) {
-			return row, false, nil
-		}
-		row.Progress, row.Action = v.Say("群众不满意", "Dissatisfied"), view.InboxAction{Title: v.Say("重办", "Do it again"), Step: next.ID}
-		return row, true, nil
-	}
 	step, answers := records.AnswerStep(def)
 	if !answers || automaticReceipt(r) || !status.IsOpen(def, r) || !v.Offers(def, step, r) {
 		return row, false, nil

@@ -12,6 +12,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/internal/app"
 	"github.com/fengqiao/fengqiao/node/internal/core/matter"
 	"github.com/fengqiao/fengqiao/node/internal/core/records"
+	"github.com/fengqiao/fengqiao/node/internal/feature/inbox"
 	"github.com/fengqiao/fengqiao/node/internal/testkit/apptest"
 	"github.com/fengqiao/fengqiao/node/internal/testkit/fixture"
 )
@@ -122,6 +123,41 @@ func TestASeparatedCallKeepsNeitherAnswerNorRating(t *testing.T) {
 	}
 }
 
+func TestADissatisfiedCallerOfAMergedMatterIsHeard(t *testing.T) {
+	t.Parallel()
+	w := newLinkedTown(t)
+	lead, _ := w.call("桥边垃圾没人清")
+	r, slip := w.call("下游也有垃圾")
+	w.atDesk(r, "merge_into", matter.Input{Inputs: map[string]any{"record": lead.ID.String(), "reason": "same_matter"}})
+	w.atDesk(lead, "resolve", matter.Input{Fields: map[string]any{"result": "已清"}, Answer: new("桥边已清运。")})
+	w.atDesk(r, "send_answer", matter.Input{Answer: new("桥边的都运走了。")})
+	w.pass(time.Second)
+	w.send(slip.Link, w.open(slip.Link), "act", "rate", "rating", "dissatisfied")
+	w.await("the rating counts", func() bool { return w.count("rated") == 1 })
+	w.pass(0)
+	if w.must(w.Ledger.Added.Jobs.RunNow(t.Context(), "portal.additions")); w.RaisedAlarms("dissatisfied") != 1 {
+		t.Error("the desk is not told")
+	}
+	listed := func() (n int) {
+		for _, group := range apptest.Call[inbox.Inbox](w.Box, "duty", "getInbox", "", nil).Groups {
+			for _, row := range group.Rows {
+				if row.Progress == "群众不满意" {
+					n++
+				}
+			}
+		}
+		return n
+	}
+	if _, err := w.Step(t.Context(), w.People["duty"], lead.ID, "verify", "", matter.Input{}); !fixture.RefusedAs(err, "note: required") ||
+		listed() != 1 {
+		t.Errorf("verifying without a reason gives %v, and the workbench has %d rows", err, listed())
+	}
+	w.pass(time.Second)
+	if w.atDesk(lead, "verify", matter.Input{Note: "下游属邻镇"}); listed() != 0 {
+		t.Error("the matter is still listed after the desk has given its reason")
+	}
+}
+
 func TestAnOrderToAFirmWithoutAReceiptMustBeHandedOver(t *testing.T) {
 	t.Parallel()
 	w := newLinkedTown(t)
@@ -145,4 +181,6 @@ func TestAnOrderToAFirmWithoutAReceiptMustBeHandedOver(t *testing.T) {
 		"unit": "名录里没有的店", "content": "堆满货物"})
 	actions = w.page("station", r).Actions
 	w.expect(actions[slices.IndexFunc(actions, func(a api.Action) bool { return a.Step == "order_own" })].Hint, "须当面送达")
+	w.Take("station", r, "order_own", matter.Input{Fields: map[string]any{"measures": "清空通道", "rectify_by": due}})
+	w.expect(w.page("station", r).Notes[0].Text, "须当面送达")
 }

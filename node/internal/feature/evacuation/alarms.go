@@ -60,8 +60,9 @@ func (f evacuations) ring(ctx context.Context, response *domain.Record) error {
 func (f evacuations) alarmsOf(response *domain.Record) (due []matter.Alarm, failed error) {
 	e, failed := incident.Of(f.app).Evacuation(response, incident.Latest)
 	add := func(reason string, level int64, of *domain.Record, cause string) {
+		village := of.Text(domain.FieldVillage)
 		due = append(due, matter.Alarm{Reason: reason, Level: level, Record: response.ID, For: response.Custodian,
-			Clock: of.ID.String() + "/" + cause, Text: f.app.Node.Policy().Name(of.Text(domain.FieldVillage))})
+			Clock: of.ID.String() + "/" + cause, Village: village, Text: f.app.Node.Policy().Name(village)})
 	}
 	for _, list := range e.Lists {
 		for line, h := range list.Lines {

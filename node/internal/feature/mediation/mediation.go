@@ -65,6 +65,7 @@ func New(a *app.App, reg *app.Registry) {
 	reg.RecordSection(showEscalation)
 	reg.RecordSection(showInForce)
 	reg.RecordSection(s.showSettlement)
+	reg.RowSection(showNextWhenReopened)
 	reg.StepHook(app.StepHook{Compute: s.numberAndSigners, Companions: s.followDocument, Validate: guardSigned})
 	reg.StepHook(app.StepHook{Take: s.takePerformance, Companions: s.reopen, Validate: guardPerformance})
 	reg.StepHook(app.StepHook{Validate: guardWaiver})

@@ -123,6 +123,9 @@ func TestPerformanceAsksAboutTheRest(t *testing.T) {
 		if w := d.page.Settlement.Waivers; len(w) != 1 || w[0].Reason != "申请人来电话说的" || w[0].Day != today {
 			t.Errorf("%s: the waivers are %+v", name, w)
 		}
+		if d.send("draftMediationAgreement", damages(600), nil); !strings.Contains(d.page.Settlement.DraftWarning, "放弃的 500 元") {
+			t.Errorf("%s: a correction below what is paid and waived warns: %q", name, d.page.Settlement.DraftWarning)
+		}
 
 		d = signs(b, agreement).pays(0, 300).send("closeMediation", visit, values{"archive": true, "rest": "paid"})
 		d.shows(sums{total: 800, paid: 800, performed: true}).prints("performance_proof.1", "500.00")
@@ -148,6 +151,12 @@ func TestACorrectionReopensTheDebt(t *testing.T) {
 		d.counts(march, columns{"performed": 0, "amount": 33800})
 		if row := d.shortfall("mediator"); !strings.Contains(row, "尚欠 1900 元") || !strings.Contains(d.exported(), "履行中") {
 			t.Errorf("the inbox says %q, and the ledger %s", row, d.exported())
+		}
+		v := d.Views.For(d.People["mediator"])
+		f, err := v.Read(d.id)
+		fixture.Must(t, err)
+		if row, err := v.Row(f); err != nil || row.Next.Step != "pay" {
+			t.Errorf("the list proposes %+v: %v", row.Next, err)
 		}
 		d.refusesStep("step: reopened", "close", matter.Input{})
 		d.refusesStep("rest: rest_open", "perform", performing(""))

@@ -10,6 +10,7 @@ import (
 	"github.com/fengqiao/fengqiao/node/api"
 	"github.com/fengqiao/fengqiao/node/domain"
 	"github.com/fengqiao/fengqiao/node/internal/core/agreements"
+	"github.com/fengqiao/fengqiao/node/internal/core/lookup"
 	"github.com/fengqiao/fengqiao/node/internal/core/marks"
 	"github.com/fengqiao/fengqiao/node/internal/core/matter"
 	"github.com/fengqiao/fengqiao/node/internal/core/policy"
@@ -156,6 +157,31 @@ func (s *service) reopen(c policy.Caller, d *matter.Draft, r *domain.Record) ([]
 	return []*matter.Draft{amend}, err
 }
 
+var (
+	payTitle     = domain.Text{ZH: "登记付款", EN: "Record a payment"}
+	performTitle = domain.Text{ZH: "履行完毕", EN: "Performed"}
+)
+
+// nextWhenReopened returns nil once the agreement was found broken, since the kind's own steps follow then.
+func nextWhenReopened(v *view.Viewer, b *agreements.Balance) *api.NextStep {
+	switch {
+	case foundBroken(b.Record):
+		return nil
+	case isOwing(b):
+		return &api.NextStep{Step: "pay", Title: payTitle.In(v.Lang)}
+	}
+	return &api.NextStep{Step: stepPerform, Title: performTitle.In(v.Lang)}
+}
+
+// showNextWhenReopened gives the row of a reopened case the next step of its page.
+func showNextWhenReopened(v *view.Viewer, f lookup.Found, row *api.RecordRow) error {
+	if f.Def.ID == records.KindMediation && row.Next != nil && agreements.Reopened(f.Record) && mayRecordMoney(v, f.Def, f.Record) {
+		b := agreements.BalanceOf(f.Def, f.Record)
+		row.Next = cmp.Or(nextWhenReopened(v, &b), row.Next)
+	}
+	return nil
+}
+
 // offerMoney adapts the actions of a page to what is owed. The kind has steps only for instalments, and none after performance.
 func offerMoney(v *view.Viewer, def *domain.Definition, b *agreements.Balance, out *api.Record) {
 	r := b.Record
@@ -169,7 +195,7 @@ func offerMoney(v *view.Viewer, def *domain.Definition, b *agreements.Balance, o
 	if !mayRecordMoney(v, def, r) {
 		return
 	}
-	pay := api.Action{Step: "pay", Title: v.Say("登记付款", "Record a payment"), Initials: "djfk", OwnForm: true}
+	pay := api.Action{Step: "pay", Title: payTitle.In(v.Lang), Initials: "djfk", OwnForm: true}
 	if isOwing(b) && files {
 		offer(pay)
 	}
@@ -177,16 +203,11 @@ func offerMoney(v *view.Viewer, def *domain.Definition, b *agreements.Balance, o
 		offer(api.Action{Step: "waive", Title: waiverTitle.In(v.Lang), Initials: "djfqyk", Note: "required", OwnForm: true})
 	}
 	if agreements.Reopened(r) && files {
-		perform := api.Action{Step: stepPerform, Title: v.Say("履行完毕", "Performed"), Initials: "lxwb", Likely: true,
+		perform := api.Action{Step: stepPerform, Title: performTitle.In(v.Lang), Initials: "lxwb", Likely: true,
 			Effect: string(domain.Move),
 			Fields: []api.ActionField{{Key: fieldPerformed, Required: true}}}
-		switch offer(perform); {
-		case foundBroken(r):
-		case isOwing(b):
-			out.Next = &api.NextStep{Step: pay.Step, Title: pay.Title}
-		default:
-			out.Next = &api.NextStep{Step: perform.Step, Title: perform.Title}
-		}
+		offer(perform)
+		out.Next = cmp.Or(nextWhenReopened(v, b), out.Next)
 	}
 	if at := slices.IndexFunc(out.Actions, func(a api.Action) bool { return a.Step == stepPerform }); at >= 0 && b.Owed() > 0 {
 		askAboutRest(v, b, &out.Actions[at])
@@ -202,11 +223,12 @@ func askAboutRest(v *view.Viewer, b *agreements.Balance, a *api.Action) {
 		return
 	}
 	owed := yuan(b.Owed())
-	a.Hint = v.Say("仍然欠着的，不能登记履行完毕。", "While money is owed, the agreement is not performed.")
+	a.Hint = v.Say("仍然欠着的，不能登记履行完毕。只放弃一部分的，请用“"+waiverTitle.ZH+"”。",
+		"While money is owed, the agreement is not performed. If only a part is waived, use "+waiverTitle.EN+".")
 	a.Note, a.NoteTitle = "optional", v.Say("说明（放弃的，写明是谁、怎样表示的）", "Note (for a waiver: who said so, and how)")
 	a.Asks = append(a.Asks, api.Ask{Key: inputRest, Type: "code", Required: true,
 		Title: api.AskTitle{ZH: "还欠的 " + owed + " 元", EN: "The remaining " + owed + " yuan"},
 		Choices: []api.AskChoice{
-			{Value: restPaid, Title: v.Say("已经付清", "Were paid")}, {Value: restWaived, Title: v.Say("对方放弃", "Were waived")},
+			{Value: restPaid, Title: v.Say("已经付清", "Were paid")}, {Value: restWaived, Title: v.Say("对方全部放弃", "Were all waived")},
 		}})
 }

@@ -76,6 +76,9 @@ func draftWarning(v *view.Viewer, b agreements.Balance) string {
 	case b.Overpaid() > 0:
 		return v.Say("已经付了 "+paid+" 元，比更正稿的金额多 "+over+" 元。请核对金额。",
 			paid+" yuan were paid, which is "+over+" more than the correction names. Check its sum.")
+	case b.Total > 0 && b.Paid()+b.Waived() > b.Total:
+		return v.Say("已付和放弃的合计超过更正稿的金额。请核对放弃的 "+yuan(b.Waived())+" 元是否还算数。",
+			"Payments and waivers come to more than the correction names. Check whether the "+yuan(b.Waived())+" yuan are still waived.")
 	case b.Owed() > owedNow && b.Record.Has(fieldPerformed):
 		return v.Say("按更正稿和付款记录还欠 "+owed+" 元，签字后案件回到履行中。",
 			"By the correction and the recorded payments "+owed+" yuan are owed. Once it is signed, the case is being performed again.")

@@ -39,7 +39,8 @@ func (p *plan) checkTerms(on string) {
 	}
 	former, err := p.namesInDraft(p.record)
 	p.failed = errors.Join(p.failed, err)
-	checkNames(terms, former, names, &p.wrong)
+	checkNames(pathTerms, terms, former, names, &p.wrong)
+	checkNames(pathFacts, cmp.Or(p.text(pathFacts), p.text("facts")), former, names, &p.wrong)
 	signing := cmp.Or(records.Text(p.given["documents/agreement/0/signed_on"]), on)
 	if !status.AwaitsOutcome(p.record.State) { // A correction repeats the days that have passed since the agreement.
 		signing = cmp.Or(p.record.Text("agreed_on"), signing)
@@ -91,17 +92,17 @@ func (s *service) namesInDraft(r *domain.Record) (values, error) {
 	return nil, nil
 }
 
-// checkNames refuses terms with a sentence that calls a party only by a former name.
-func checkNames(terms string, former, present values, wrong *errs.InputError) {
+// checkNames refuses a text of the agreement with a sentence that calls a party only by a former name.
+func checkNames(at, text string, former, present values, wrong *errs.InputError) {
 	for _, path := range matter.SortedKeys(former) {
 		was, now := records.Text(former[path]), records.Text(present[path])
 		if was == "" || now == "" || was == now {
 			continue
 		}
-		for _, sentence := range strings.FieldsFunc(terms, func(c rune) bool { return strings.ContainsRune("。；;\n", c) }) {
+		for _, sentence := range strings.FieldsFunc(text, func(c rune) bool { return strings.ContainsRune("。；;\n", c) }) {
 			if hasName(sentence, was, present) && !hasName(sentence, now, former) {
-				wrong.Add(pathTerms, "former_name", "当事人的姓名改过了，协议内容里还写着原来的，请一并改正",
-					"A party's name was changed, but the terms still have the former one. Correct them too.")
+				wrong.Add(at, "former_name", "当事人的姓名改过了，协议里还写着原来的，请一并改正",
+					"A party's name was changed, but the agreement still has the former one. Correct it too.")
 				return
 			}
 		}
@@ -133,7 +134,7 @@ func (s *service) checkSignedTerms(_ context.Context, d *matter.Draft, r *domain
 	}
 	var wrong errs.InputError
 	terms, total := records.Text(texts[pathTerms]), matter.WithValues(r, d).Int("agreed_amount")
-	checkNames(terms, former, names, &wrong)
+	checkNames(pathTerms, terms, former, names, &wrong)
 	others, namesTotal := letters.OtherSums(terms+"\n"+records.Text(texts[pathManner]), total)
 	if total > 0 && len(others) > 0 && !namesTotal {
 		wrong.Add("agreed_amount", "other_sum",

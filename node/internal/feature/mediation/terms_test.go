@@ -51,6 +51,8 @@ func TestTermsFollowACorrectedName(t *testing.T) {
 	d.take("amend", typo(values{"parties/0/name": "赵水耕"}))
 	d.refuses(terms, form, values{name: "钱阿牧"}, nil)
 	d.refuses(terms, form, values{name: "钱阿", terms: "被申请人钱阿赔偿800元。钱阿木道歉。"}, nil)
+	const facts = "documents/agreement/0/facts"
+	d.refuses(facts, form, values{name: "钱阿牧", terms: "被申请人钱阿牧赔偿800元。", facts: "钱阿木家的牛吃了菜。"}, nil)
 	d.send(form, values{name: "钱阿木根", terms: "被申请人钱阿木根（曾用名钱阿木）赔偿800元。"}, nil)
 	d.send(form, values{name: "钱阿牧", terms: "被申请人钱阿牧赔偿800元。"}, nil).send("decideMediationCorrection", nil, values{"drop": true})
 	stillSigned := d.page.Fields["parties/1/signed"].V == true

@@ -159,6 +159,9 @@ func adapt(v *view.Viewer, f lookup.Found, a *api.Action) {
 		}
 		a.Note, a.NoteTitle = "required", title
 	}
+	if letters.Issues(f.Def, a.Step) && !policy.HasRole(v.Caller.Grants, domain.RolePetitionOfficer) {
+		a.Asks = slices.DeleteFunc(slices.Clone(a.Asks), func(k api.Ask) bool { return k.Key == "start" })
+	}
 	for _, s := range stages {
 		switch a.Step {
 		case s.id:

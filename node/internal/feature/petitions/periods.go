@@ -24,12 +24,19 @@ func guardDays(d *matter.Draft, r *domain.Record, now int64, wrong *errs.InputEr
 		paths = []string{"_day"}
 	}
 	today := time.UnixMilli(now).In(records.Local).Format(time.DateOnly)
+	refuse := func(path string) {
+		wrong.Add(strings.TrimPrefix(path, "_"), "too_early", "出具和送达的日期只能填今天；补记或更正日期，请找信访专员",
+			"A letter and its service bear today's date. Ask the petition officer to record or correct an earlier one.")
+	}
+	at, told := d.Values.Open[domain.InStart].(int64)
+	if told && letters.Issues(d.Def, d.Step.ID) && time.UnixMilli(at).In(records.Local).Format(time.DateOnly) < today {
+		refuse(domain.InStart)
+	}
 	for _, path := range paths {
 		day := records.Text(d.Values.Open[path])
 		stays := day == r.Text(path) && (isCorrection(d) || path == fieldAccepted && isAccepted(r))
 		if day != "" && !stays && (day < today || isCorrection(d)) {
-			wrong.Add(strings.TrimPrefix(path, "_"), "too_early", "出具和送达的日期只能填今天；补记或更正日期，请找信访专员",
-				"A letter and its service bear today's date. Ask the petition officer to record or correct an earlier one.")
+			refuse(path)
 		}
 	}
 }

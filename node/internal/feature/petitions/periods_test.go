@@ -136,6 +136,10 @@ func TestOnlyThePetitionOfficeEntersAnEarlierDay(t *testing.T) {
 		fields[path] = o.today()
 		r = o.Take("station", o.MustRecord(r.ID), step, matter.Input{Fields: fields})
 	}
+	yesterday := values{"start": o.Time.Millis() - day.Milliseconds()}
+	if got := o.refusal("station", r, "accept", matter.Input{Fields: values{"accepted_on": o.today()}, Inputs: yesterday}); got != "too_early" {
+		t.Errorf("a letter that is said to have been issued yesterday: %q", got)
+	}
 	dated("accept", "accepted_on", values{})
 	r = o.Take("officer", r, "amend", matter.Input{Fields: values{"assigned": []string{o.UserID("station")}},
 		Inputs: values{"reason": "supplement"}})

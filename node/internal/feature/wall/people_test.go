@@ -187,6 +187,17 @@ func TestWhoTicksIsThereForTheWholeResponse(t *testing.T) {
 	f.Verify()
 }
 
+func TestARefusalRingsWithTheHouseholdsVillage(t *testing.T) {
+	f := newFlood(t)
+	apptest.Call[struct{}](f.Box, "cadre", "tickHousehold", "id="+f.evacuate(), evacuation.HouseholdTick{State: "refused"})
+	f.did("a household refuses to leave")
+	if alarms := f.wall().Alarms; !slices.ContainsFunc(alarms, func(a api.WallAlarm) bool {
+		return strings.Contains(a.Title, "不肯走") && a.VillageName == "枫源村"
+	}) {
+		f.fail("the wall has the alarms %+v", alarms)
+	}
+}
+
 func TestANewCallNeedsItsOwnAnswer(t *testing.T) {
 	f := newFlood(t)
 	tasks := f.page().Items[0].ID
@@ -213,6 +224,23 @@ func TestANewCallNeedsItsOwnAnswer(t *testing.T) {
 	f.expect("station", "there")
 }
 
+func TestWhoCannotGoElsewhereStaysWhereTheyAre(t *testing.T) {
+	f := newFlood(t)
+	home := f.call("grid", fixture.Village)
+	f.answer("grid", "grid", home, "there")
+	away := f.call("grid", otherVillage)
+	f.answer("grid", "grid", away, "cannot")
+	if row := f.agreed()["grid"]; row.Answer != "there" || row.Village != "枫源村" || row.Callout != home {
+		f.fail("the page has %+v", row)
+	}
+	f.end(away)
+	f.answer("grid", "grid", home, "cannot")
+	f.expect("grid", "cannot")
+	if f.end(home); !f.phone("grid").States[0].Ended {
+		f.fail("the phone does not know that the call-out has ended")
+	}
+}
+
 //test:long
 func TestAllScreensAgreeAboutEachPerson(t *testing.T) {
 	t.Parallel()
@@ -236,14 +264,22 @@ func (f *flood) anythingHappens(random *rand.Rand, lists []string) []string {
 	if answer == "coming" && before[who].Answer == "there" { // They may only be clearing an older call.
 		answered = append(answered, "there")
 	}
+	expectAnswered := func(village string) {
+		if now := f.agreed()[who]; answer != "cannot" || now.Village == village || now.Answer == silent {
+			f.expect(who, answered...)
+		}
+	}
 	phone, callOuts := f.phone(who), f.page().Rolls[0].Callouts
 	switch cards, step := append(phone.Items, phone.States...), random.IntN(12); {
 	case step < 3 && len(cards) > 0:
-		f.answer(who, who, cards[random.IntN(len(cards))].ID, answer)
-		f.expect(who, answered...)
+		card := cards[random.IntN(len(cards))]
+		f.answer(who, who, card.ID, answer)
+		expectAnswered(card.Village)
 	case step == 3 && before[who].Callout != "":
 		f.answer("duty", who, before[who].Callout, answer)
-		f.expect(who, answered...)
+		if answer != "cannot" || !before[who].Awaited { // Else the row's village may not be that of the call that waits.
+			expectAnswered(before[who].Village)
+		}
 	case step == 4:
 		lists = append(lists, f.evacuate())
 	case step < 8 && len(lists) > 0 && who != "station":
@@ -270,6 +306,7 @@ func (f *flood) anythingHappens(random *rand.Rand, lists []string) []string {
 	}
 	return lists
 }
+
 
 // calledToTask returns silent if somebody's turn for their unit's task has come during the last step, and else no state at all.
 func (f *flood) calledToTask(who string) string {

@@ -59,6 +59,11 @@ func IsLetter(def *domain.Definition, id string) bool {
 	return slices.ContainsFunc(letterTypes[def.ID], func(t LetterType) bool { return t.Paper == paper })
 }
 
+// Issues reports whether a step issues a letter.
+func Issues(def *domain.Definition, step string) bool {
+	return slices.ContainsFunc(letterTypes[def.ID], func(t LetterType) bool { return t.step == step })
+}
+
 // Of returns the letters of a matter in the order in which they were issued.
 func Of(p *policy.Policy, def *domain.Definition, r *domain.Record) []Letter {
 	if r.Erased {

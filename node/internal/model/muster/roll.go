@@ -101,11 +101,15 @@ func (l *Roll) answers(person string, counts func(to *Call, at int64) bool) (all
 	return all
 }
 
-// latest returns the answer that holds. Who has arrived is not on the way to a call that was made before they arrived there.
+// latest returns the answer that holds. Who has arrived is not on the way to a call that was made before they arrived there,
+// and who cannot go elsewhere stays where they are or are going.
 func latest(answers []State) (held State) {
 	for _, next := range answers {
 		isThere := held.Answer == There && held.Place == next.Place
 		if isThere && next.Answer == Coming && next.Call != held.Call && next.listed <= held.Arrived {
+			continue
+		}
+		if next.Answer == Cannot && (held.Answer == There || held.Answer == Coming) && held.Place != next.Place {
 			continue
 		}
 		if next.Answer == There {

@@ -66,7 +66,7 @@ const answer = (id: string, title: string, reply: Reply) => run(async () => {
       <b>{{ t('yourState', { state: t(`answer.${c.answer!}`) }) }}</b>
       <span class="soft"> · {{ c.drill ? t('drill') : '' }} {{ c.title }}</span>
     </p>
-    <template v-if="c.answer !== 'there'">
+    <template v-if="c.answer === 'coming' || (c.answer === 'cannot' && !c.ended)">
       <p v-for="(task, i) in c.tasks" :key="i" class="wrap">{{ t('row.task', { task }) }}</p>
       <p class="row">
         <button

@@ -3,6 +3,7 @@
 import { computed } from 'vue'
 import type { Given } from '../../shared/step'
 import type { Action, RecordView } from '../../shared/types'
+import BalanceLine from './BalanceLine.vue'
 import { yuan } from './case'
 import { t } from './words'
 
@@ -14,12 +15,6 @@ const file = computed(() => props.record.actions.find((a) => a.step === 'file' &
 const correct = () => emit('take', file.value!, { inputs: { document: 'agreement', item: 0 } })
 const decide = (step: string, title: string, given: Given = {}) => emit('take', { ...file.value!, step, title }, given)
 const pay = computed(() => props.record.actions.find((a) => a.step === 'pay' && a.allowed))
-const standing = computed(() => {
-  const { owed, overpaid, waived, performed } = s.value
-  if (overpaid) return t('overpaid', { sum: yuan(overpaid) })
-  if (owed) return performed ? t('unrecorded', { sum: yuan(owed) }) : t('owed', { sum: yuan(owed) })
-  return waived && s.value.paid !== s.value.total ? t('settled') : t('paidUp')
-})
 </script>
 
 <template>
@@ -47,12 +42,7 @@ const standing = computed(() => {
       </p>
     </div>
     <p v-else-if="s.altered" class="note">{{ t('altered') }}</p>
-    <p v-if="s.total">
-      {{ t('paidOf', { total: yuan(s.total), paid: yuan(s.paid) }) }}<br>
-      <template v-if="s.waived">{{ t('waived', { sum: yuan(s.waived) }) }}<br></template>
-      <b :class="{ green: !s.owed && !s.overpaid }">{{ standing }}</b>
-      <template v-if="s.next_due"><br>{{ t('nextDue', { day: s.next_due, sum: yuan(s.next_amount) }) }}</template>
-    </p>
+    <BalanceLine v-if="s.total" :settlement="s" />
     <p v-if="s.owed && pay">
       <button type="button" class="btn link" @click="emit('take', { ...pay, step: 'pay_sum' }, {})">{{ t('addPayment') }}</button>
     </p>

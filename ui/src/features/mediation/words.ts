@@ -173,7 +173,7 @@ export const t = dictionary({
   answerIt: { zh: '请按协议内容填写', en: 'Take it from the terms' },
   rest: { zh: '还欠的 {sum} 元', en: 'The remaining {sum} yuan' },
   restPaid: { zh: '已经付清', en: 'Were paid' },
-  restWaived: { zh: '对方放弃', en: 'Were waived' },
+  restWaived: { zh: '对方全部放弃', en: 'Were all waived' },
   restOpen: {
     zh: '按付款记录还欠 {sum} 元。仍然欠着的，履行情况请选“履行中”或“未履行”。',
     en: 'By the recorded payments {sum} yuan are owed. If that is so, choose “Being performed” or “Not performed”.',
