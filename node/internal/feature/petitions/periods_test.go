@@ -136,8 +136,8 @@ func TestOnlyThePetitionOfficeEntersAnEarlierDay(t *testing.T) {
 		fields[path] = o.today()
 		r = o.Take("station", o.MustRecord(r.ID), step, matter.Input{Fields: fields})
 	}
-	yesterday := values{"start": o.Time.Millis() - day.Milliseconds()}
-	if got := o.refusal("station", r, "accept", matter.Input{Fields: values{"accepted_on": o.today()}, Inputs: yesterday}); got != "too_early" {
+	yesterday := matter.Input{Fields: values{"accepted_on": o.today()}, Inputs: values{"start": o.Time.Millis() - day.Milliseconds()}}
+	if got := o.refusal("station", r, "accept", yesterday); got != "too_early" {
 		t.Errorf("a letter that is said to have been issued yesterday: %q", got)
 	}
 	dated("accept", "accepted_on", values{})
