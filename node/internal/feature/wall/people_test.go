@@ -307,7 +307,6 @@ func (f *flood) anythingHappens(random *rand.Rand, lists []string) []string {
 	return lists
 }
 
-
 // calledToTask returns silent if somebody's turn for their unit's task has come during the last step, and else no state at all.
 func (f *flood) calledToTask(who string) string {
 	items := f.page().Items
