@@ -146,7 +146,7 @@ func (b *Callouts) repliers(ctx context.Context, in incoming, named envelope.Rec
 		if unread != nil { // The reply is kept all the same.
 			roll, err = &muster.Roll{}, cmp.Or(err, unread)
 		}
-		for _, p := range roll.Muster(r).People {
+		for _, p := range roll.Attendance(r).People {
 			who, unread := b.contact(Gateway{}, p.ID)
 			if err = cmp.Or(err, unread); p.Called != 0 && samePhone(who.Phone, in.phone) {
 				about, unread := b.integrations.Find(muster.About(r))

@@ -31,7 +31,7 @@ func (b *Callouts) standingOf(r *domain.Record) (*standing, error) {
 }
 
 func (b *Callouts) standingIn(roll *muster.Roll, r *domain.Record) (s *standing, err error) {
-	s = &standing{Muster: roll.Muster(r), record: r, contacts: map[string]Callable{}, last: map[string]delivery{}}
+	s = &standing{Muster: roll.Attendance(r), record: r, contacts: map[string]Callable{}, last: map[string]delivery{}}
 	if s.gateway, err = b.gateway(r.Custodian); err != nil {
 		return nil, err
 	}

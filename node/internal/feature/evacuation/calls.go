@@ -88,7 +88,7 @@ func (f evacuations) callsOf(lists []incident.List) (map[string]*domain.Record, 
 }
 
 func (f evacuations) callState(roll *muster.Roll, call *domain.Record) string {
-	people := roll.Muster(call).People
+	people := roll.Attendance(call).People
 	switch turnout := muster.Count(people); {
 	case turnout.Coming+turnout.There > 0:
 		return "answered"
@@ -108,7 +108,7 @@ func (f evacuations) showCall(c policy.Caller, roll *muster.Roll, tenant, villag
 		return out
 	}
 	out.State = f.callState(roll, call)
-	for _, p := range roll.Muster(call).People {
+	for _, p := range roll.Attendance(call).People {
 		if p.Answer != "" {
 			out.Answers = append(out.Answers, VillageAnswer{v.AccountName(p.ID), p.Answered, p.Answer == muster.Cannot})
 		}

@@ -139,8 +139,8 @@ func (l *Roll) Answered(c *Call) *Person {
 	return &p
 }
 
-// Muster reads a call-out as Of does, with the answers that hold for it.
-func (l *Roll) Muster(r *domain.Record) *Muster {
+// Attendance reads a call-out as Of does, with the answers that hold for it.
+func (l *Roll) Attendance(r *domain.Record) *Muster {
 	m := Of(r)
 	for _, p := range m.People {
 		if c := l.CallOf(p.ID, r.ID); c != nil {
