@@ -427,3 +427,33 @@ func TestFeedListsMergedMattersWhenTheirLeadChanges(t *testing.T) {
 		}
 	}
 }
+
+func TestFeedListsMattersAgainWhenTheirUnitIsRenamed(t *testing.T) {
+	t.Parallel()
+	b := apptest.New(t)
+	p := issue(b, nil).approved()
+	for range 3 {
+		b.Take("duty", b.MustCreate("duty", "event", "register", values{"title": "路灯不亮", "type": "01"}), "dispatch",
+			matter.Input{Inputs: values{"to": fixture.Station}})
+	}
+	follow := func(cursor string) (units []string, next string) {
+		for more := true; more && len(units) < 10; {
+			page := call[programs.MatterChanges](p, "followMatters", "limit=1&after="+cursor, nil)
+			for _, m := range page.Items {
+				units = append(units, m.Unit)
+			}
+			cursor, more = page.Cursor, page.More
+		}
+		return units, cursor
+	}
+	_, cursor := follow("")
+	_, err := b.Step(t.Context(), b.Technician(), b.Ledger.Policy.Load().ByCode[fixture.Station].Record, "amend", "",
+		matter.Input{Fields: values{"name": "平安法治办"}})
+	fixture.Must(t, err)
+	for _, from := range []string{cursor, ""} {
+		units, next := follow(from)
+		if again, _ := follow(next); !slices.Equal(units, slices.Repeat([]string{"平安法治办"}, 3)) || len(again) > 0 {
+			t.Errorf("after %q the feed has %v, and then %v", from, units, again)
+		}
+	}
+}
